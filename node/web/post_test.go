@@ -190,3 +190,36 @@ func TestOnlyWhoMayReturnResultsRecordsThePost(t *testing.T) {
 	limit(directory.StepReturn).get(thePost).fill("/news", "outcome-"+id, "delivered").sees("Đã lưu")
 	x.firstPage().sees("Bưu chính đã phát")
 }
+
+func TestVietnamPostsReportNeedsNoQuestion(t *testing.T) {
+	t.Parallel()
+	const report = "#,Số hiệu BG,Khối lượng,Phát lần 1,,Phát hoàn lần 1,Kết quả hiện tại,,Trạng thái cuối cùng," +
+		"Ngày chuyển hoàn,COD - Phát hàng thu tiền,\n" +
+		",,,Kết quả phát,Ngày phát,Ngày phát,Kết quả phát,Ngày phát,,,Số tiền,Trạng thái\n" +
+		"1," + firstNumber + ",20,Chưa phát được,20/11/2026 09:30:00,22/11/2026 10:00:00," +
+		"Phát hoàn thành công,22/11/2026 10:00:00,Phát thành công,21/11/2026 08:00:00,0,Đã thu\n"
+	x, _ := numbered(t)
+
+	x.clerk.previewsFile(report).sees("có tin mới: 1").lacks(`name="twice-`)
+	x.clerk.recordsFile().sees("có tin mới: 1")
+	x.firstPage().sees("Bưu chính không phát được").lacks("<li class=\"step-done\">\n<h3>Trả")
+}
+
+func TestALateScanUndoesNoDelivery(t *testing.T) {
+	t.Parallel()
+	for name, file := range map[string]string{
+		"five minutes later": datedHeads + firstNumber + ",20/11/2026 09:00,Phát thành công\n" +
+			firstNumber + ",20/11/2026 09:05,Đang phát\n",
+		"the newest first": "Số hiệu bưu gửi,Ngày,Giờ,Trạng thái\n" + firstNumber + ",20/11/2026,15:00,Phát thành công\n" +
+			firstNumber + ",20/11/2026,08:00,Đang phát\n",
+	} {
+		t.Run(name, func(t *testing.T) {
+			x, _ := numbered(t)
+			x.clerk.previewsFile(file).recordsFile().sees("có tin mới: 1")
+			x.firstPage().sees("Bưu chính đã phát")
+
+			x.clerk.previewsFile(datedHeads + firstNumber + ",21/11/2026,Đang phát\n").recordsFile()
+			x.firstPage().sees("Bưu chính đã phát")
+		})
+	}
+}

@@ -159,7 +159,11 @@ func changeOf(i *Item, lines []Line) Change {
 	}
 
 	to := told[len(told)-1]
-	turned := from == Returning || slices.Contains(told, Returning)
+	isOvertaken := to == UnderWay && slices.Contains(told, Delivered) // scans arrive late
+	if isOvertaken {
+		to = Delivered
+	}
+	turned := from == Returning || slices.Contains(told, Returning) || c.last().First == CameBack && to == Delivered
 	if turned && to == UnderWay {
 		to = Returning
 	}
@@ -175,6 +179,8 @@ func changeOf(i *Item, lines []Line) Change {
 	if doubt, holds := c.judge(from, wayBack); doubt != "" {
 		c.Doubt = doubt
 		c.Holds = c.Holds && holds
+	} else if isOvertaken {
+		c.Doubt = inFile
 	}
 	return c
 }
@@ -221,7 +227,7 @@ func (c *Change) judge(from State, wayBack bool) (_ Doubt, holds bool) {
 	case wayBack:
 		return WayBack, false
 	case from.ends() && last.At.After(recorded):
-		return overrules, true
+		return overrules, from != Delivered || c.To != UnderWay
 	case from == CameBack, from.ends() && !c.To.ends():
 		return undated, false
 	case from.ends():

@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"errors"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
+	"motcua/directory"
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/spreadsheet"
 	"motcua/directory/input"
@@ -50,6 +52,7 @@ func ReadFile(file []byte, m *catalogue.Meanings) (r Report, _ error) {
 
 	layout := catalogue.Layout[column]{
 		Column:   columnOf,
+		Below:    columnBelow,
 		Required: []column{codeColumn},
 		Instead:  map[column][]column{codeColumn: {numberColumn}},
 	}
@@ -81,7 +84,8 @@ func ReadFile(file []byte, m *catalogue.Meanings) (r Report, _ error) {
 // tellsNews tells whether a table has more than one way to name its items.
 func tellsNews(t *table) bool {
 	has := func(c column) bool { return t.At(c) != nil }
-	return has(codeColumn) && has(numberColumn) || has(stateColumn) || has(firstState) || has(lastState)
+	return has(codeColumn) && has(numberColumn) ||
+		slices.ContainsFunc([]column{stateColumn, firstState, lastState, lastScan}, has)
 }
 
 func (r *Report) read(t *table, m *catalogue.Meanings) {
@@ -91,6 +95,11 @@ func (r *Report) read(t *table, m *catalogue.Meanings) {
 		return
 	}
 
+	// The column that the clerk has named or chosen holds, whatever another heading says.
+	if j, has := at[stateColumn]; has && (len(t.At(stateColumn)) > 1 || m.Heading(t.Headings[j]) != "") {
+		delete(at, lastState)
+		delete(at, lastScan)
+	}
 	if dates := t.CountDates(dayColumn, firstDay, lastDay); dates.Swapped() || dates.MonthFirst() {
 		r.MonthFirst = true
 		delete(at, dayColumn)
@@ -153,7 +162,7 @@ func lineOf(t *table, at map[column]int, row int, m *catalogue.Meanings) Line {
 	}
 
 	l := Line{Row: row, Code: cell(codeColumn), Number: input.Code(cell(numberColumn))}
-	words := cmp.Or(cell(lastState), cell(stateColumn), cell(firstState))
+	words := cmp.Or(cell(lastState), cell(lastScan), cell(stateColumn), cell(firstState))
 	l.First = stateOf(cmp.Or(cell(firstState), cell(stateColumn)))
 	l.State = stateOf(words)
 	if l.State == "" {
@@ -162,11 +171,23 @@ func lineOf(t *table, at map[column]int, row int, m *catalogue.Meanings) Line {
 	}
 
 	days := []column{lastDay, dayColumn}
-	if cell(lastState)+cell(stateColumn) == "" {
+	if cell(lastState)+cell(lastScan)+cell(stateColumn) == "" {
 		days = append(days, firstDay)
 	}
 	if n := slices.IndexFunc(days, func(c column) bool { return cell(c) != "" }); n >= 0 {
 		l.At, _ = t.Moment(row, at[days[n]]) // a line without a time is compared by its place in the file
 	}
+	if !l.At.IsZero() && l.At.Equal(directory.DateOf(l.At).Time()) {
+		l.At = l.At.Add(timeOfDay(cell(hourColumn)))
+	}
 	return l
+}
+
+// timeOfDay reads a clock time, or the part of a day that a spreadsheet stores for it. It is 0 for anything else.
+func timeOfDay(cell string) time.Duration {
+	if part, err := strconv.ParseFloat(cell, 64); err == nil && 0 < part && part < 1 {
+		return time.Duration(part * float64(24*time.Hour))
+	}
+	since, _, _ := catalogue.CutClock(cell)
+	return since
 }

@@ -1,6 +1,7 @@
 package mailroom
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -8,8 +9,8 @@ import (
 	"motcua/directory/normalize"
 )
 
-// No real file of a carrier has been read. The headings and states are the words of the carriers' public tracking
-// pages, and of public programs that read Vietnam Post's reports. Any other is asked about.
+// The headings and states are those of a report of Vietnam Post, and of the carriers' public tracking pages. Any other
+// is asked about.
 
 // column is what a column of a carrier's file holds. The values are stored as the answers about headings.
 type column string
@@ -19,12 +20,15 @@ const (
 	numberColumn column = "tracking_number"
 	stateColumn  column = "postal_state"
 	dayColumn    column = "date"
+	hourColumn   column = "hour" // of dayColumn
 
 	// A report may have the first attempt beside the last one.
 	firstState column = "first_state"
 	firstDay   column = "first_date"
 	lastState  column = "last_state"
 	lastDay    column = "last_date"
+	// lastScan says "delivered" also of a delivery back to the sender, so lastState goes before it.
+	lastScan column = "last_scan"
 
 	unneeded column = "unneeded" // known, so nobody is asked about it
 )
@@ -36,6 +40,7 @@ var headings = map[column][]string{
 		"tracking number",
 	},
 	stateColumn: {"trang thai", "tinh trang", "trang thai phat", "ket qua phat", "ket qua", "status", "state"},
+	hourColumn:  {"gio", "gio phat", "time"},
 	dayColumn: {
 		"ngay", "ngay gio", "thoi gian", "ngay phat", "ngay gio phat", "thoi gian phat", "ngay cap nhat", "date",
 	},
@@ -47,7 +52,10 @@ var (
 	// attemptFiller are the words beside those that add nothing to a heading.
 	attemptFiller   = lazy.Regexp(`^thong tin phat\b|\bngay gio$`)
 	unneededHeading = lazy.Regexp(`^((ten )?nguoi (nhan|gui)|dia chi|(so )?dien thoai|vi tri|buu cuc|gio|` +
-		`ngay (chap nhan|gui|lss))\b`)
+		`ngay (chap nhan|gui|lss|nhap|chuyen hoan)|so hop dong|(ma|ten) khach hang|khoi luong)\b`)
+	// unneededGroup stands above columns about money, or about the attempts on the way back.
+	unneededGroup   = lazy.Regexp(`^(cod|psh|phu|hcc|c ppa|phat hoan)\b`)
+	lastScanHeading = lazy.Regexp(`^trang thai cuoi( cung)?$`)
 )
 
 // columnOf says what a heading means, "" if that is not known.
@@ -60,6 +68,10 @@ func columnOf(heading string) column {
 		return unneeded
 	}
 
+	if lastScanHeading().MatchString(folded) {
+		return lastScan
+	}
+
 	marker, columns := firstAttempt(), map[column]column{stateColumn: firstState, dayColumn: firstDay}
 	if !marker.MatchString(folded) {
 		marker, columns = lastAttempt(), map[column]column{stateColumn: lastState, dayColumn: lastDay}
@@ -70,6 +82,20 @@ func columnOf(heading string) column {
 
 	bare := marker.ReplaceAllString(attemptFiller().ReplaceAllString(folded, ""), "")
 	return columns[meaningIn(headings, strings.Join(strings.Fields(bare), " "))]
+}
+
+// columnBelow reads a heading in two rows. The upper one may tell the attempt.
+func columnBelow(upper, lower string) column {
+	group, c := normalize.Fold(upper), columnOf(lower)
+	switch {
+	case unneededGroup().MatchString(group):
+		return unneeded
+	case firstAttempt().MatchString(group):
+		return cmp.Or(columnOf(lower+" lan 1"), c)
+	case lastAttempt().MatchString(group):
+		return cmp.Or(columnOf(lower+" hien tai"), c)
+	}
+	return cmp.Or(columnOf(upper+" "+lower), c)
 }
 
 var states = map[State][]string{
@@ -85,7 +111,7 @@ var states = map[State][]string{
 	Lost:      {"that lac", "bi that lac", "buu gui that lac", "mat buu gui", "lost"},
 	UnderWay: {
 		"da chap nhan", "chap nhan gui", "dang van chuyen", "dang phat", "dang giao", "phat khong thanh cong",
-		"chua phat duoc", "in transit",
+		"chua phat duoc", "chua co tt phat", "da xac nhan den", "da giao cho buu ta", "in transit",
 	},
 }
 
