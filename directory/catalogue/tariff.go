@@ -80,7 +80,7 @@ const maxTariffText = 500
 func rateFault(r tariff.Rate, t Tables) directory.Text {
 	for _, p := range t.Procedures {
 		other := func(f directory.Fee) bool { return f.Name.VI != p.Fees[0].Name.VI }
-		if r.Fee == "" && slices.Contains(r.Procedures, p.Code) && slices.ContainsFunc(p.Fees, other) {
+		if r.Fee == "" && slices.Contains(r.Procedures, p.Code) && slices.ContainsFunc(tariff.OwnFees(p.Fees), other) {
 			return because("thủ tục %s có nhiều khoản thu; hãy ghi tên khoản thu của mức này",
 				"procedure %s has several fees; name the one that the rate is for", p.Code)
 		}

@@ -233,11 +233,19 @@ func (p Plan) Bill(s State) Bill {
 	return b
 }
 
+// mayCharge is false for a free procedure, unless copies are wanted or charged.
+func (p Plan) mayCharge(s State) bool {
+	return len(tariff.OwnFees(p.Procedure.Fees))+len(p.feesOf(s))+len(s.Bill.Items) > 0
+}
+
 // feesOf are the places of the procedure's fees that the case of a dossier may owe.
 func (p Plan) feesOf(s State) (places []int) {
 	chosen := s.Case.Fees(tariff.Case{})
-	for i := range p.Procedure.Fees {
-		if !chosen.Spares(i) {
+	if slices.ContainsFunc(p.Procedure.Fees, tariff.IsExtra) {
+		chosen = chosen.WithAnswers(s.Submission.Answers)
+	}
+	for i, fee := range p.Procedure.Fees {
+		if !chosen.Lacks(i, fee) {
 			places = append(places, i)
 		}
 	}

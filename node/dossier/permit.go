@@ -200,7 +200,7 @@ var checks = map[action.Need]needCheck{
 	action.CheckedLast: undoableBy(action.StepUndone),
 	action.DecidedLast: undoableBy(action.DecisionUndone),
 
-	action.HasFees:     func(t *attempt) *Rule { return unless(len(t.plan.Procedure.Fees) > 0, RuleFree) },
+	action.HasFees:     func(t *attempt) *Rule { return unless(t.plan.mayCharge(t.State), RuleFree) },
 	action.FeeSaid:     func(t *attempt) *Rule { return unless(t.plan.Bill(t.State).Said, RuleUncharged) },
 	action.FeeLeft:     func(t *attempt) *Rule { return unless(t.plan.Bill(t.State).Left() > 0, RuleSettled) },
 	action.FewPayments: func(t *attempt) *Rule { return unless(len(t.Bill.Payments) < MaxPayments, RuleOften) },

@@ -12,6 +12,7 @@ import (
 
 	"motcua/directory"
 	"motcua/directory/catalogue/summary"
+	"motcua/directory/catalogue/tariff"
 	"motcua/directory/reform"
 )
 
@@ -65,10 +66,14 @@ func readFields2025() (out []directory.Field) {
 	return out
 }
 
+// landFields are those whose general form also asks for the parcel.
+var landFields = []string{"land", "tai_chinh_dat_dai"}
+
 func readProcedures2025() (out []directory.Procedure) {
 	usual := read[struct {
-		Form   json.RawMessage             `json:"form"`
-		Routes map[string][]directory.Step `json:"routes"`
+		Form     json.RawMessage             `json:"form"`
+		LandForm json.RawMessage             `json:"land_form"`
+		Routes   map[string][]directory.Step `json:"routes"`
 	}]("2025/usual.json")
 	official := officialForms()
 	for _, f := range fieldFiles() {
@@ -83,10 +88,15 @@ func readProcedures2025() (out []directory.Procedure) {
 			} else if whole, err := directory.WithBlocks(p.Form); err == nil { // the lint names a broken form
 				p.Form = whole
 			}
-			if p.Form == nil {
+			if p.Form == nil && slices.Contains(landFields, f.id) {
+				p.Form = usual.LandForm
+			} else if p.Form == nil {
 				p.Form = usual.Form
 			}
 			p.Form = compact(p.Form)
+			if bytes.Contains(p.Form, []byte(`"copies_wanted"`)) {
+				p.Fees = append(p.Fees, tariff.ExtraCopies())
+			}
 			out = append(out, p)
 		}
 	}

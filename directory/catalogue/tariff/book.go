@@ -100,7 +100,7 @@ func (s Scope) holds(procedure string, c Case) bool {
 
 // Covers tells whether the scope is about a fee of its procedures.
 func (s Scope) Covers(f directory.Fee) bool {
-	return s.Fee == "" || normalize.Key(s.Fee) == normalize.Key(f.Name.VI)
+	return s.Fee == "" && !IsExtra(f) || normalize.Key(s.Fee) == normalize.Key(f.Name.VI)
 }
 
 // rateFor finds the rate of a fee. One that names its channel goes before one for all; then the later one counts.

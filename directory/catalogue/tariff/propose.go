@@ -64,7 +64,7 @@ type Proposal struct {
 // Propose prices a procedure for a case. A relief that does not hold for it is not granted.
 func (b Book) Propose(p directory.Procedure, c Case) (out Proposal) {
 	for i, f := range p.Fees {
-		if c.Spares(i) {
+		if c.Lacks(i, f) {
 			continue
 		}
 		r, listed := b.rateFor(p.Code, f, c)
@@ -84,13 +84,14 @@ func (b Book) Propose(p directory.Procedure, c Case) (out Proposal) {
 	}
 	if len(out.Lines) == 0 { // the notes say nothing of this channel, which does not make it free
 		for i, f := range p.Fees {
-			if !c.Spares(i) {
+			if !c.Lacks(i, f) {
 				out.Lines = append(out.Lines, Line{Place: i, Fee: f, Rate: noted(f), Open: true}.counted(c))
 			}
 		}
 	}
+	own := slices.DeleteFunc(slices.Clone(out.Lines), func(l Line) bool { return IsExtra(l.Fee) })
 	for i, l := range out.Lines {
-		mayBeAlternative := len(out.Lines) > 1 && !l.Listed && !c.owes(l.Place)
+		mayBeAlternative := len(own) > 1 && !l.Listed && !c.owes(l.Place) && !IsExtra(l.Fee)
 		out.Lines[i].Open = l.Open || mayBeAlternative || c.Undecided>>l.Place&1 == 1
 	}
 	for _, r := range b.Reliefs {

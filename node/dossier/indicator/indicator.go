@@ -41,6 +41,7 @@ import (
 	"time"
 
 	"motcua/directory"
+	"motcua/directory/catalogue/tariff"
 	"motcua/node/dossier"
 	"motcua/node/dossier/deadline"
 	"motcua/node/dossier/status"
@@ -135,7 +136,7 @@ func indexMarks(s dossier.State, pl dossier.Plan) (m Mark) {
 	if s.Asks > 1 {
 		m |= AskedTwice
 	}
-	if b := pl.Bill(s); b.Total() > 0 || !b.Said && !pl.Procedure.Free() {
+	if b := pl.Bill(s); b.Total() > 0 || !b.Said && len(tariff.OwnFees(pl.Procedure.Fees)) > 0 {
 		m |= Chargeable
 	}
 	if slices.ContainsFunc(s.Bill.Payments, paidOnline) {

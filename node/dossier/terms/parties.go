@@ -47,6 +47,15 @@ func (d Definition) Identifying() (all []form.Field) {
 		}
 	}
 
+	if plots, asked := f.Field(meaning.OldPlots); asked {
+		for _, q := range plots.Columns() {
+			if q.ID == "number" || q.ID == "sheet" {
+				q.ID = plots.ID + ".1." + q.ID
+				all = append(all, q)
+			}
+		}
+	}
+
 	places := []string{d.PlotField}
 	for _, l := range d.Rules.Longer {
 		places = append(places, l.Field)

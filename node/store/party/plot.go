@@ -17,7 +17,7 @@ func plotsIn(a meaning.Answers) (all []land.Plot) {
 			if all == nil && a.Get(id) != "" {
 				return a.Get(id)
 			}
-			return cmp.Or(a["parcels_"+cell], a["old_"+cell])
+			return cmp.Or(a["parcels_"+cell], a[meaning.OldPlots+"_"+cell])
 		}
 
 		p := land.Plot{

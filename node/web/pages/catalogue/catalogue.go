@@ -8,6 +8,7 @@ import (
 	"motcua/directory/catalogue"
 	"motcua/directory/catalogue/search"
 	"motcua/directory/catalogue/summary"
+	"motcua/directory/catalogue/tariff"
 	"motcua/node/base/i18n"
 	"motcua/node/base/sorting"
 	"motcua/node/catalogue/finder"
@@ -168,7 +169,7 @@ func (h *ProcedurePages) Hits(c *site.Request, hits []search.Hit) (out []ui.Serv
 		k, fees := d.Card, terms.FeesOf(d, terms.Situation{Day: c.Date(), Channel: dossier.Online})
 		out = append(out, ui.Service{
 			Code: p.Code, Name: c.In(k.Name(p.Name)), Purpose: c.In(k.Purpose), Level: h.decides(c, p),
-			Limit: limitInList(c, d), Free: p.Free(), Interlinked: p.Interlinked(),
+			Limit: limitInList(c, d), Free: len(tariff.OwnFees(p.Fees)) == 0, Interlinked: p.Interlinked(),
 			Elsewhere: h.slots.Elsewhere(c, p.Code), FreeInTime: freeWithin(fees) > 0,
 		})
 	}

@@ -1,6 +1,7 @@
 package catalogue
 
 import (
+	"cmp"
 	"net/url"
 	"slices"
 	"strings"
@@ -226,7 +227,8 @@ func feeQuestions(c *site.Request, book tariff.Book, p directory.Procedure) (out
 // fees says what the desk would propose for the answers, and by channel where that makes a difference.
 func (h *GuidePages) fees(c *site.Request, t terms.Terms, v interview) (out []ui.Row) {
 	pricing := t.Pricing
-	pricing.Copies, pricing.Pages, pricing.Relief = v.count("copies"), v.count("pages"), v.Query.Get("relief")
+	pricing.Copies = cmp.Or(v.count("copies"), pricing.Copies)
+	pricing.Pages, pricing.Relief = v.count("pages"), v.Query.Get("relief")
 	by := func(channel tariff.Channel) []ui.Row {
 		pricing.Channel = channel
 		return proposedRows(c, t.FeesFor(pricing))

@@ -159,10 +159,10 @@ func (h *GuidePages) lifeStep(c *site.Request, k LifeCase, s wizard.Step) LifeSt
 	}
 
 	out.Papers = paperList(c, t)
-	out.Fees = h.fees(c, t, k.interview)
 	if s.Fixed["copies_wanted"] == "true" {
-		out.Fees = append(out.Fees, copyRows(c, h.copiesOffer(c, c.Here, c.Date(), 1))...)
+		t.Pricing.Copies = 1
 	}
+	out.Fees = h.fees(c, t, k.interview)
 	out.AtDesk = len(h.portalPages.InCharge(c, p)) == 0
 	out.Draft = DraftOf(c, p.Code)
 	return out

@@ -90,10 +90,8 @@ func (h *GuidePages) HasFee(c *site.Request, v query.Dossier) bool {
 		return false // nobody knows yet
 	}
 
-	on := directory.DateOf(v.Submitted.Time())
 	offer := proposal(c, v.Terms, v.Office.Code)
-	copies := h.copiesOffer(c, v.Office.Code, on, CopiesWanted(v.Answers))
-	return offer.Open() || copies.Open() || offer.Total()+copies.Total() > 0
+	return offer.Open() || offer.Total() > 0
 }
 
 // Price is all that a draft costs if it is sent today: fees, exemptions, copies and taxes.
@@ -109,8 +107,7 @@ func (h *GuidePages) Price(c *site.Request, d query.Draft) []ui.Row {
 	if len(byProof) > 0 && (offer.Open() || offer.Total() > 0) {
 		rows = append(rows, ui.Rows(c.Lang, "guide.relief_proof", strings.Join(byProof, "\n"))...)
 	}
-	copies := h.copiesOffer(c, d.Office.Code, c.Date(), CopiesWanted(d.Answers))
-	return slices.Concat(rows, copyRows(c, copies), h.taxRows(c, d.Procedure))
+	return append(rows, h.taxRows(c, d.Procedure)...)
 }
 
 // Price says in a few words what the procedure costs. It gives no sum where the fees are alternatives or unknown.

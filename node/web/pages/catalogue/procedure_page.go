@@ -85,6 +85,7 @@ type Procedure struct {
 
 	Limits   []ui.Row // by case and place
 	InPerson string   // who must come
+	Extras   []ui.Fee // for what is asked beside the result
 	Bookable bool     // this office offers appointments
 	Record   string   // the address of the national record, "" for none
 }

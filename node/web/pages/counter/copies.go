@@ -48,9 +48,6 @@ func (h *counterPages) copies(c *site.Request, a directory.Account) error {
 	if !f.askWork() {
 		return c.Show(Copies{})
 	}
-	if err := f.fillFromDossier(); err != nil {
-		return err
-	}
 	f.askLines()
 	warnings := g.warn(f.offer.Procedure, f.visits...)
 	if g.Stores() {

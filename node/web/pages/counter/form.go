@@ -46,7 +46,6 @@ type GrowingForm struct {
 	lacks  []ui.Problem // what is not typed yet: Enter leads there, and only then is it a fault
 	Err    error        // the first that is not the officer's
 
-	prefilled bool // the first page shows all, so its post may be stored
 }
 
 // Form is such a form at the counter. Later features make their own of it.
@@ -90,7 +89,7 @@ func (h *counterPages) open(c *site.Request, a directory.Account) (g *Form, err 
 // changed keeps a value in a hidden field, and tells whether the form before had another.
 func (g *GrowingForm) changed(name, value string) bool {
 	name = "was-" + name
-	if !g.Posts && !g.prefilled {
+	if !g.Posts {
 		value = g.Values.Get(name)
 	}
 	if value != "" {

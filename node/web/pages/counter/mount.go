@@ -56,6 +56,5 @@ func Mount(
 	h.Desk("GET /desk/counter/draft", p.atCounter(brought.ask))
 	h.Desk("POST /desk/counter/draft", p.atCounter(brought.open))
 	h.Desk("GET /desk/counter/draft/{id}/{blob}", p.atCounter(atPortal.Carry.Paper))
-	atDesk.Slots.Dossier.Add(p.offerCopies)
 	return &Feature{Open: p.open}
 }
