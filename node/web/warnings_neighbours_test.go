@@ -62,7 +62,7 @@ func TestADeathAtAnotherOfficeWarnsOfflineUntilItIsCorrected(t *testing.T) {
 	registrar.issues(death, pdf, "61")
 	there.tellsNeighbours(t)
 	p.setLine(firstWard, false)
-	clerk.get(pension).sees(died, "Xem hồ sơ "+there.roots()[0].Code, "Hồ sơ đó ở Ủy ban nhân dân")
+	clerk.get(pension).sees(died, "Xem hồ sơ "+there.roots()[0].Code, "Hồ sơ đó ở Ủy ban")
 
 	must(t, here.Store.View(func(tx *store.Tx) error {
 		return store.BookPlace("person-index/pointers").Each(tx, "", func(row store.Stored) (bool, error) {
@@ -90,7 +90,8 @@ func TestASecondBirthAtAnotherOfficeWarns(t *testing.T) {
 
 	// No job has run, so the check asks.
 	clerk.get(clerk.takesWhole(1, birthAlone, "form-child.born", "01/11/2026")).sees("đã được đăng ký khai sinh")
-	clerk.get(clerk.takesWhole(2, birthAlone, "form-child.name", "Lê Gia Hân", "form-child.born", "01/11/2026")).lacks(anyWarning)
+	other := clerk.takesWhole(2, birthAlone, "form-child.name", "Lê Gia Hân", "form-child.born", "01/11/2026")
+	clerk.get(other).lacks(anyWarning)
 }
 
 func TestTheSignerReadsWhichOfficeWasNotHeard(t *testing.T) {

@@ -163,7 +163,8 @@ func TestAnOrdinaryDossierHasNoWarning(t *testing.T) {
 	const mostUsed = "1.001193 1.000656 1.000894 1.004873 1.004859 1.014027 1.014028 1.001776 1.001699 " +
 		"1.001612 1.013225"
 	for procedure := range strings.FieldsSeq(mostUsed) {
-		b.get(b.takesWhole(1, procedure)).omits("Cảnh báo khi").lacks(anyWarning)
+		at := b.takesWhole(1, procedure, "form-husband.paper.number", "056085700001")
+		b.get(at).omits("Cảnh báo khi").lacks(anyWarning)
 	}
 	bare := b.takesInWithoutPapers(2, "1.013225", "pay-means", "0")
 	b.get(bare).sees("Thiếu giấy tờ bắt buộc", "Cảnh báo khi tiếp nhận")

@@ -20,7 +20,7 @@ func Module(here *env.Env) module.Module {
 		Warnings: []warning.Check{
 			whileOpen(c.otherCase), whileOpen(feesOfOtherCases), c.outdatedBill,
 			whileOpen(c.ofOthers), whileOpen(c.missingDocuments), whileOpen(c.twoNames), c.twoNamesOfEntry,
-			whileOpen(birthYears), whileOpen(twoRoles), whileOpen(c.unnamed), whileOpen(c.unsureAddress),
+			whileOpen(birthYears), whileOpen(c.ofRoles), whileOpen(c.unnamed), whileOpen(c.unsureAddress),
 			whileOpen(c.typedName),
 		},
 		Tables: []lifecycle.Table{{

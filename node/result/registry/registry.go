@@ -97,7 +97,7 @@ func (rg *Registry) record(
 	if rule != nil && rule.Code == dossier.RuleResult {
 		err = nil
 		if file == nil {
-			file, err = note(b.Root.Code, b.Plan.Register.Name)
+			file, err = Note(b.Root.Code, b.Plan.Register.Name, "")
 		}
 	}
 	if err == nil && file != nil {
@@ -115,11 +115,12 @@ func (rg *Registry) record(
 // a result that is signed by hand, so it is delivered, reused and reported like none. A scan takes its place.
 func IsNote(fileName string) bool { return fileName == i18n.VI.T("entry.note_file") }
 
-// note says where the original is. It bears no number, which may be corrected later.
-func note(code, register string) (*blob.Upload, error) {
+// Note stands for a result without a file, and says where the original is. It bears no number, which may be corrected
+// later. The remark is the reason why it replaces another, or "".
+func Note(code, register, remark string) (*blob.Upload, error) {
 	file, err := layout.PDF(layout.Sheet{
 		Title: i18n.VI.T("entry.note_title"), QR: code,
-		Blocks: []layout.Block{{Text: i18n.VI.T("entry.note_text", code, register)}},
+		Blocks: []layout.Block{{Text: i18n.VI.T("entry.note_text", code, register)}, {Text: remark}},
 	}, layout.A4)
 	return &blob.Upload{Name: i18n.VI.T("entry.note_file"), Body: bytes.NewReader(file)}, err
 }
@@ -127,8 +128,14 @@ func note(code, register string) (*blob.Upload, error) {
 // owed has the dossiers that were approved without an entry, by chain. They may have ended, and be in no other list.
 const owed = store.Book[digest.Digest]("registry/owed")
 
-// Follow lets a change of a chain keep the list of dossiers that were approved without an entry.
+// Follow lets a change of a chain keep the numbers, and the list of dossiers that were approved without an entry.
 func Follow(c *ledger.Change, before, next dossier.State, pl dossier.Plan) {
+	was, _ := lastEntry(&before)
+	if e, has := lastEntry(&next); has && numberOf(e) != numberOf(was) {
+		name := numberKey(pl.Procedure, e) + next.Chain.String()
+		c.Also(func(t *store.Tx) error { return numbered.Put(t, name, next.Chain) })
+	}
+
 	reported := next.IsChild && next.Ended() // it takes no entry any more
 	switch was, is := pl.EntryOwed(before), pl.EntryOwed(next) && !reported; {
 	case is && !was:

@@ -55,7 +55,7 @@ func NewFinder(
 }
 
 // termPrefix sets the marks of persons apart from other terms. Count its version up when the marks change.
-const termPrefix = "person v1\n"
+const termPrefix = "person v2\n"
 
 // current returns the table of today, and what keeps its terms in the index.
 func (x *Finder) current(o Office) (table, subjects.Follower) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"motcua/directory/input"
 	"motcua/directory/lazy"
@@ -19,7 +20,7 @@ type person struct {
 	name, identity string
 	born, died     string   // yyyy-mm-dd, yyyy-mm or yyyy
 	mother         *person  // of a child
-	relatives      []string // the numbers of the applicant, and of a child's parents
+	relatives      []string // the numbers of the applicant and of a child's parents, and its mother's name and birthday
 	secret         secret   // of a spouse at another office, of whom nothing else is known
 }
 
@@ -43,7 +44,8 @@ func (p person) marks() (all []string) {
 	return all
 }
 
-// sharedMarks are those by which other offices find a person. Each has the name and a number, the own one first.
+// sharedMarks are those by which other offices find a person. Each has the name, with the own number first or
+// with a relative.
 func (p person) sharedMarks() (all []string) {
 	name := normalize.Name(p.name)
 	if name == "" {
@@ -189,13 +191,16 @@ func (f form) person(role meaning.Role) person {
 		p.name = cmp.Or(f.first("draft.deceased draft.veteran"), p.name)
 		p.born = cmp.Or(f.date("draft.deceased_born draft.veteran_born"), p.born)
 		p.died = f.date("draft.died death.day " + meaning.DayOfDeath)
-	case "mother":
+	case meaning.Mother:
 		if p.name == "" && f.first("requester.relation") == "mother" {
 			p.name, p.identity = f.applicant.Name, f.applicant.Identity
 		}
 	case meaning.Child:
-		mother := f.person("mother")
-		p.relatives = append(p.relatives, mother.identity, f.person("father").identity)
+		mother := f.person(meaning.Mother)
+		p.relatives = append(p.relatives, mother.identity, f.person(meaning.Father).identity)
+		if mother.name != "" && len(mother.born) == len(time.DateOnly) { // she may have given no number
+			p.relatives = append(p.relatives, normalize.Name(mother.name)+" "+mother.born)
+		}
 		if mother.name != "" {
 			p.mother = &mother
 		}

@@ -52,6 +52,9 @@ const (
 	Giver   = "giver" // the name of who gives the land away
 )
 
+// OldPlots is the id of the table of the plots that are to be split or joined.
+const OldPlots = "old"
+
 // Self is the option of [Relation] for a requester who is the person concerned.
 const Self = "self"
 

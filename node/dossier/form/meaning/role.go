@@ -17,6 +17,8 @@ const (
 	Husband   Role = "husband"
 	Child     Role = "child"
 	Deceased  Role = "deceased"
+	Mother    Role = "mother"
+	Father    Role = "father"
 )
 
 type trait uint8
@@ -48,8 +50,8 @@ var roles = []roleEntry{
 	{"adopter", "Người nhận con nuôi", "Adopter", acts, nil},
 	{"heir", "Thân nhân được hưởng", "Entitled relative", acts, nil},
 	{Child, "Người con", "Child", concerned, nil},
-	{"mother", "Người mẹ", "Mother", 0, nil},
-	{"father", "Người cha", "Father", 0, nil},
+	{Mother, "Người mẹ", "Mother", 0, nil},
+	{Father, "Người cha", "Father", 0, nil},
 	{"parent", "Cha hoặc mẹ", "Parent", 0, nil},
 	{"spouse", "Vợ hoặc chồng", "Spouse", 0, nil},
 	{"partner", "Người dự định kết hôn", "Intended spouse", 0, []string{"foreigner"}},

@@ -66,38 +66,51 @@ func readEntry(x *desk.ActRequest) (faults []ui.Problem) {
 
 // recordEntry records what the register has issued, and so gives the result.
 func (h *entryPages) recordEntry(ctx context.Context, x *desk.ActRequest, token string) error {
-	ctx, err := h.checkFile(ctx, x)
-	if err != nil {
-		return err
-	}
-
 	chain, file := x.Dossier.Chain, x.Input.File
 	in := dossier.Registered{
 		Number: site.Typed(x.Typed, "number"), Volume: site.Typed(x.Typed, "volume"), Day: x.Input.Day, Note: x.Input.Note,
 	}
+	ctx, err := h.check(ctx, x, in)
+	if err != nil {
+		return err
+	}
+
 	if h.givesResult(x) {
 		return h.registry.Issue(ctx, x.Actor, chain, in, file, token)
 	}
 	return h.registry.Record(ctx, x.Actor, chain, in, file, token)
 }
 
-// checkFile refuses a file that names nobody of the dossier, until the page has warned of it. Nobody reads it again.
-func (h *entryPages) checkFile(ctx context.Context, x *desk.ActRequest) (context.Context, error) {
+// check refuses a doubtful entry, or a file that names nobody of the dossier, until the page has warned of it.
+func (h *entryPages) check(ctx context.Context, x *desk.ActRequest, in dossier.Registered) (context.Context, error) {
 	k, err := h.drafts.Case(x.Actor, x.Dossier.Chain)
-	if err != nil || x.Input.File == nil { // without a decision ahead, the entry takes no file
+	if err != nil { // without a decision ahead, the entry takes no file, and the dossier's page warns
 		return ctx, nil
 	}
-	file, err := x.Parts.Files[0].Peek(office.MaxResult)
+	in.Register = k.Plan.Register.Name
+	found, err := registry.Check(h.registry.Env, &k.Root, x.Dossier.Chain, in)
 	if err != nil {
 		return ctx, err
 	}
 
-	other, err := h.drafts.NamesNobody(ctx, file, k.Root)
-	if !other {
-		return ctx, err
+	if x.Input.File != nil {
+		file, err := x.Parts.Files[0].Peek(office.MaxResult)
+		if err != nil {
+			return ctx, err
+		}
+		other, err := h.drafts.NamesNobody(ctx, file, k.Root)
+		if err != nil {
+			return ctx, err
+		}
+		if other {
+			found = append(found, warning.New(entryOfOther))
+		}
 	}
-	entered(x).warnings = warning.List{warning.New(entryOfOther)}
-	return warnings.WithDocument(ctx, entered(x).warnings)
+	if found == nil {
+		return ctx, nil
+	}
+	entered(x).warnings = found
+	return warnings.WithDocument(ctx, found)
 }
 
 // entryOfOther warns of such a file.
