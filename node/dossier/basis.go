@@ -11,7 +11,7 @@ import (
 func BearsOnDecision(k action.Kind) bool {
 	immaterial := []action.Kind{
 		action.Extended, action.Apologised, action.Interrupted, action.Linked, action.DeliveryChosen, action.PartReturned,
-		action.SlipRenewed, action.ReceivedAgain,
+		action.SlipRenewed, action.ReceivedAgain, action.Postponed,
 	}
 	return !k.OfFee() && !k.OfMessages() && !slices.Contains(immaterial, k)
 }

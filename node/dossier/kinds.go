@@ -28,6 +28,7 @@ var bodies = map[action.Kind]bodyType{
 	action.Rectified:    foldedBy(foldRectified),
 	action.Extended:     foldedBy(foldExtended),
 	action.Interrupted:  foldedBy(foldInterrupted),
+	action.Postponed:    foldedBy(foldPostponed),
 	action.Stopped:      foldedBy(foldStopped),
 	action.SentBack:     foldedBy(foldSentBack),
 	action.Scanned:      foldedBy(foldScanned),

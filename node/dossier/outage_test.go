@@ -10,6 +10,7 @@ import (
 )
 
 func init() {
+	sampleBodies[action.Postponed] = Postponed{Holiday: "Nghỉ bão", Was: 1798400000, Due: 1798486400}
 	sampleBodies[action.Interrupted] = Interrupted{Was: 1798400000, Due: 1798500000, Order: OutageOrder{
 		System: "Điện lưới", From: 1798160000000, To: 1798260000000, Number: "12/TB-UBND", By: "Chủ tịch",
 		Notice: digest.Of([]byte("thông báo")),

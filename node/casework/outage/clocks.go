@@ -43,9 +43,12 @@ type Clocks struct {
 	working sync.Mutex
 }
 
-// Jobs carry out orders as their outages end.
+// Jobs carry out orders as their outages end, and follow the calendar.
 func (k *Clocks) Jobs() []job.Job {
-	return []job.Job{job.Every("outage/orders", env.RefreshEvery, k.CarryOut)}
+	return []job.Job{
+		job.Every("outage/orders", env.RefreshEvery, k.CarryOut),
+		job.Every("outage/holidays", env.RefreshEvery, k.PassHolidays),
+	}
 }
 
 // CarryOut moves the due dates for all outages that have an order and are over. After a failure or a crash, the next

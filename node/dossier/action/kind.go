@@ -29,6 +29,7 @@ const (
 	Served       Kind = 22 // root: done on paper at the counter and handed back; ends the chain
 	Linked       Kind = 24 // root: what a counter received goes into the account of the person concerned
 	Interrupted  Kind = 80 // the time in which a system was down does not count, by a head's order
+	Postponed    Kind = 81 // the due date has fallen on a day that was declared off later
 )
 
 // Revised is the kind by which an applicant corrects a submission that nobody has accepted yet.

@@ -321,7 +321,7 @@ var table = []Entry{
 		Roles:  roles{signatory},
 		Needs:  []Need{Admitted, Recallable},
 		Form:   Form{Fields: []Field{ResultGiven, Reason}, Text: "reason", Lead: true, Danger: true, Factor: true},
-		Notice: "amended",
+		Letter: "recall", Notice: "amended",
 	},
 	{
 		Kind: StepUndone, Event: "step_undone", Name: "undo_step", On: Root | Child, Group: Aside, Place: InProgress,
@@ -375,6 +375,11 @@ var table = []Entry{
 	},
 	{
 		Kind: Interrupted, Event: "interrupted", Place: InProgress, ByNode: true,
+		Needs:  []Need{Admitted, ClockStarted, Unsettled},
+		Detail: DueDate, Notice: "extended",
+	},
+	{
+		Kind: Postponed, Event: "postponed", Place: InProgress, ByNode: true,
 		Needs:  []Need{Admitted, ClockStarted, Unsettled},
 		Detail: DueDate, Notice: "extended",
 	},

@@ -89,6 +89,20 @@ func (c *Calendar) Version() uint32 { return c.version }
 // Working tells whether the date is a working day.
 func (c *Calendar) Working(d directory.Date) bool { return c.kind(d.Time()) >= workday }
 
+// PastHoliday returns the same time on the next working day, and the name of the day off on which a moment falls. It
+// is false for a working day, and for a weekend.
+func (c *Calendar) PastHoliday(t time.Time) (next time.Time, holiday directory.Text, ok bool) {
+	holiday, ok = c.off[directory.DateOf(t)]
+	if !ok || c.kind(t) != dayOff {
+		return t, holiday, false
+	}
+
+	for c.kind(t) < workday {
+		t = t.Add(24 * time.Hour)
+	}
+	return t, holiday, true
+}
+
 // dayKind tells why a day is worked or not.
 type dayKind int
 

@@ -12,6 +12,7 @@ import (
 type Move struct {
 	At, Since, Was, Due time.Time
 	Outage              bool // Reason names the system that was down
+	Holiday             bool // Reason names it
 	Case                bool // it was corrected
 	Reopened            bool
 	Duty                bool // the wait was for a financial duty
@@ -30,8 +31,10 @@ func Moves(events []Event) (out []Move) {
 		case e.Child:
 		case e.Kind == action.Accepted, e.Kind == action.Arrived, e.StartsClockUndelivered():
 			due = e.Due
-		case e.Kind == action.Interrupted:
-			m := Move{At: e.At.Time(), Was: due.Time(), Due: e.Due.Time(), Outage: true, Reason: e.Note}
+		case e.Kind == action.Interrupted, e.Kind == action.Postponed:
+			m := Move{At: e.At.Time(), Was: due.Time(), Due: e.Due.Time(), Reason: e.Note}
+			m.Outage = e.Kind == action.Interrupted
+			m.Holiday = !m.Outage
 			out, due = append(out, m), e.Due
 		case e.Kind == action.CaseCorrected && e.Due != due:
 			out = append(out, Move{At: e.At.Time(), Was: due.Time(), Due: e.Due.Time(), Case: true, Reason: e.Note})

@@ -123,17 +123,24 @@ func (d Deadline) Counted(s *dossier.State) int64 {
 		due = time.Unix(s.PutOff.Due, 0)
 	}
 
-	// That date lacks the pauses since the apology, and a pause in which the dossier was stopped.
+	// That date lacks the pauses and outages since the apology, and a pause in which the dossier was stopped.
+	var lacking []dossier.Downtime
 	for _, pause := range s.Stood {
 		sinceApology := s.Extended && pause.From >= s.PutOff.At
 		if sinceApology || Ending(s).WithoutResult() && pause.To == s.EndedAt {
-			due = d.after(due, pause)
+			lacking = append(lacking, dossier.Downtime{Stretch: pause, At: pause.To})
 		}
 	}
 	for _, outage := range s.Down {
 		if s.Extended && outage.At >= s.PutOff.At {
-			due = d.after(due, outage.Stretch)
+			lacking = append(lacking, outage)
 		}
+	}
+
+	// They count as they were recorded: an outage may bring back the time that a later pause then keeps.
+	sorting.SortStableFunc(lacking, func(a, b dossier.Downtime) int { return cmp.Compare(a.At, b.At) })
+	for _, x := range lacking {
+		due = d.after(due, x.Stretch)
 	}
 
 	if s.Paused() && due.After(minute(s.Pause.At)) {
