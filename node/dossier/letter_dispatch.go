@@ -48,6 +48,17 @@ func OpenDispatch(s State) (Referral, bool) {
 	return Referral{}, false
 }
 
+// OriginalsAt names the office without a node that got the paper dossier and has not sent it back, "" for none. That
+// stays so when the dossier ends.
+func OriginalsAt(s *State) string {
+	for _, r := range slices.Backward(s.Referrals) {
+		if r.IsDispatch() && r.AnsweredAt == 0 && !r.Void {
+			return r.Body
+		}
+	}
+	return ""
+}
+
 // IsDeskCheck tells whether a route gives a check to the one-stop desk. A route says so only by the step's name.
 func IsDeskCheck(st directory.Step) bool {
 	return st.Kind == directory.StepCheck && strings.HasPrefix(st.Name.VI, "Bộ phận Một cửa")

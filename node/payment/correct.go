@@ -103,6 +103,7 @@ func (d *Drawer) Correct(
 		return err
 	}
 	in := Tender{Series: c.Series, Number: c.Number}
+	var replaced dossier.Paid
 	for _, r := range c.Refunds {
 		if err := record(dossier.Refund(s, pl, a, r.Payment.ID, c.Reason)); err != nil {
 			return s, err
@@ -112,6 +113,7 @@ func (d *Drawer) Correct(
 			in.Payer = old.Payer
 			in.Amount = r.Rest()
 			in.Means = r.Payment.Means
+			replaced = r.Payment.Paid
 		}
 	}
 	if bill := pl.Bill(s); !bill.Said || bill.Total() != c.Total {
@@ -130,7 +132,22 @@ func (d *Drawer) Correct(
 	if in.Amount == 0 {
 		return s, nil
 	}
-	return d.Pay(ctx, s, pl, a, in, add)
+	s, err := d.Pay(ctx, s, pl, a, in, add)
+	if err != nil {
+		return s, err
+	}
+	return s, d.checkReplacement(replaced, in.Clean().Paid, s.Bill.Payments[len(s.Bill.Payments)-1].Paid)
+}
+
+// checkReplacement wants another receipt for the rest of a payment that had one. A provider may number it later.
+func (d *Drawer) checkReplacement(old, typed, rest dossier.Paid) error {
+	setup, _ := read(d.till.Store, setups, "") // an office without one has paper pads
+	isMissing := rest.Number == "" && setup.Provider == receipt.Own
+	isSame := typed.Series == old.Series && typed.Number == old.Number
+	if old.Number != "" && (isMissing || isSame) {
+		return label.Refusal(dossier.RuleReceipt, "refund.replace", old.Number)
+	}
+	return nil
 }
 
 // charged is the bill with the corrected total. It goes on naming its relief.

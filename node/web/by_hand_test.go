@@ -146,3 +146,52 @@ func TestThePileOffersAFileThatItCannotPrint(t *testing.T) {
 		t.Errorf("the pile gave %d bytes, want the file", len(got))
 	}
 }
+
+func TestAnEndLeavesItsNoticeAndItsRefundToDo(t *testing.T) {
+	t.Parallel()
+	_, b := wardAlone(t)
+	at := b.takesWhole(1, birthAlone, "form-copies_wanted", "true", "form-copies", "3")
+	b.takesCash(at)
+	b.get(at+"/stop").fill("/stop", "cause", "1", "standard", "Không còn nhu cầu thực hiện thủ tục.").sees()
+
+	b.get(at).sees("Còn phải làm", "Ký và gửi", "Hoàn 24.000")
+	b.get(handPile).sees("Thông báo dừng").link("/stop").showsPDF()
+	control := b.get(handPile).first(`name="(\w+)" value="\w{64}/stop"`)
+	b.enter(control, b.first(`value="(\w{64}/stop)"`)).sees("Đã ghi nhận")
+	b.get(at).sees("Hoàn 24.000").omits("Ký và gửi")
+}
+
+func TestARecallHasItsLetterAndARegistersResultIsReplacedWithoutAFile(t *testing.T) {
+	t.Parallel()
+	_, b := wardAlone(t)
+	at := b.takesWhole(1, birthAlone)
+	b.issues(at, nil, "61").sees().get(handPile).signsAll()
+	b.get(returnPath).looksFor(cardOf(1)).enter().sees("Đã ghi nhận trả kết quả")
+
+	doesAct(b.get(at), "/recall", "reason", "Cấp nhầm").sees("Còn phải làm", "Thông báo thu hồi")
+	b.get(handPile).link("/recall").printSays("Cấp nhầm")
+	b.get(at+"/correct").fill("/correct", "reason", "Đã cấp lại").sees("Đã cấp lại")
+}
+
+func TestTheButtonConfirmsNoOtherPaperThanWasJustPrinted(t *testing.T) {
+	t.Parallel()
+	_, b := wardAlone(t)
+	birth, refused := b.takesWhole(1, birthAlone), b.takesWhole(2, "1.014027")
+	b.issues(birth, nil, "61").sees()
+	b.get(refused+"/draft").proposes("", nil, "outcome", "rejected", "reason", "Chưa đủ tuổi")
+	b.get(refused + "/review").fill(queuePage).sees()
+
+	confirm := b.get(handPile).lastForm(handPile)
+	b.link("/by-hand/print").showsPDF()
+	b.send(confirm, "", nil, "all", "shown").says("vừa được in", "Xác nhận 2 văn bản")
+}
+
+func TestALetterToAnOutsideBodyIsInThePileUntilItsAnswer(t *testing.T) {
+	t.Parallel()
+	_, b := wardAlone(t)
+	at := b.sendsByLetter()
+	b.get(handPile).sees("Văn bản đề nghị phối hợp").link("/refer").showsPDF()
+
+	b.mainAction(at).answersWithFile("1")
+	b.get(handPile).omits("Văn bản đề nghị phối hợp")
+}

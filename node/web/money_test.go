@@ -83,3 +83,21 @@ func TestAFormStaysUntilItIsConfirmed(t *testing.T) {
 	vinh.get("/vi/desk/cash").sees("tiền mặt 20.000", "theo đề nghị của")
 	vinh.get("/en/desk/cash").sees("at the request of")
 }
+
+func TestARefundTakesNoMoreThanWasAskedAndItsRestHasAnotherReceipt(t *testing.T) {
+	t.Parallel()
+	_, b := wardAlone(t)
+	at := b.takesWhole(1, birthAlone, "form-copies_wanted", "true", "form-copies", "3")
+	b.takesCash(at)
+	refund := func(typed ...string) *browser {
+		payment := b.get(at + "/refund").first(`name="payment" value="(\w{64})"`)
+		return b.fill("/refund", append(typed, "payment", payment, "reason", "Thu thừa")...)
+	}
+
+	refund("amount", "8.000", "series", "", "number", "").says("Có nội dung cần sửa")
+	refund("amount", "8.000", "series", "AA/26P", "number", "7").says("Biên lai 7 bị hủy")
+	refund("amount", "8.000", "series", "AA/26P", "number", "8").sees("16.000")
+
+	refund().says("đã có lần hoàn tiền") // as the browser shows the form after Back
+	refund("whole", "true").sees("Còn phải nộp 16.000")
+}

@@ -18,7 +18,7 @@ const (
 		"limit in_charge elsewhere received arrived due decided sets channel post_item delivery handed_by helper " +
 		"filer filer_identity filer_address filer_phone filer_email authority authority_number authority_date relation "
 	ofLetter = ofDossier + "n reason until deputy "
-	ofStop   = ofLetter + "cause requester requested online"
+	ofStop   = ofLetter + "cause requester requested online originals_at"
 	ofCase   = ofSheet + "code name kind dossier subject received in_charge outcome reason next"
 	ofList   = "row code procedure name address phone in_charge sets received due ended delivery"
 )
@@ -51,6 +51,7 @@ var vocabularies = map[letter.Kind]vocabulary{
 	letter.ComplaintReceipt: {ofCase, "", "code"},
 	letter.ComplaintAnswer:  {ofCase, "", "code outcome reason"},
 	letter.Discontinue:      {ofStop, "", "code cause reason"},
+	letter.Recall:           {ofLetter, "", "code reason"},
 	letter.Reopen:           {ofLetter, "", "code reason"},
 }
 

@@ -31,6 +31,7 @@ const (
 const (
 	Discontinue Kind = "discontinue" // the dossier ends on the office's own grounds
 	Reopen      Kind = "reopen"
+	Recall      Kind = "recall" // the desk gives it: a portal must not tell of a result that nobody has signed
 )
 
 // Rectified is an earlier letter once more, with the corrections of the dossier. It has no form of its own: see
@@ -60,7 +61,8 @@ func letters() []Kind {
 
 // Kinds lists all kinds.
 func Kinds() []Kind {
-	return append(letters(), Control, Cover, Book, HandOver, Refer, Posting, ComplaintReceipt, ComplaintAnswer, Dispatch)
+	return append(letters(),
+		Control, Cover, Book, HandOver, Refer, Posting, ComplaintReceipt, ComplaintAnswer, Dispatch, Recall)
 }
 
 // ForApplicant tells whether the kind is that of a letter.

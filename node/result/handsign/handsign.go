@@ -1,5 +1,5 @@
-// Package handsign keeps the pile of results that are signed with a pen: it lists and prints them, and records that
-// their sheets are signed and stamped. It has no table. All that it knows is in the chains of the dossiers.
+// Package handsign keeps the pile of what is signed with a pen. It lists and prints results, and records in their
+// chains that their sheets are signed and stamped. It also lists each [Paper] until somebody confirms that.
 package handsign
 
 import (

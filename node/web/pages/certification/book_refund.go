@@ -10,6 +10,7 @@ import (
 	"motcua/node/store"
 	"motcua/node/store/countersign"
 	"motcua/node/store/ledger"
+	"motcua/node/store/lifecycle"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
 )
@@ -19,19 +20,18 @@ func (p *pages) tableWithRefunds(c *site.Request, lines []certification.Line, mi
 	const remarkColumn = 5
 	out := entryTable(c, p.withReceipts(c.Lang, lines), mixed)
 	for i, x := range lines {
-		err := p.books.Store.View(func(t *store.Tx) error {
-			refunds, err := refundWords(t, c.Lang, x.Entry)
-			remark := &out.Rows[i].Cells[remarkColumn]
-			for _, words := range refunds {
-				remark.Text = strings.TrimPrefix(remark.Text+"; "+words, "; ")
-			}
-			return err
-		})
-		if ledger.UnlessGone(err) != nil {
-			c.Log.Error("the refunds of an entry are not known", "err", err)
-		}
+		out.Rows[i].Cells[remarkColumn].Text = allRemarks(p.books, c.Lang, x.Entry)
 	}
 	return out
+}
+
+// allRemarks are [remarks], and the refunds. The screen and the printed book have the same.
+func allRemarks(books *certification.Books, l i18n.Lang, e certentry.Entry) string {
+	refunds, err := lifecycle.View(books.Store, func(t *store.Tx) ([]string, error) { return refundWords(t, l, e) })
+	if ledger.UnlessGone(err) != nil {
+		books.Log.Error("the refunds of an entry are not known", "err", err)
+	}
+	return strings.Join(append(remarks(l, e), refunds...), "; ")
 }
 
 func refundWords(t *store.Tx, l i18n.Lang, e certentry.Entry) (out []string, _ error) {

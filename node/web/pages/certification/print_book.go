@@ -26,6 +26,8 @@ type Binder struct {
 	formula.Year
 	Wording formula.Set
 	Head    letter.Head
+	// Remarks words the last column of an entry.
+	Remarks func(certentry.Entry) string
 }
 
 // binderOf reads the series of a request's path. Its wording and the office's name are those of the last day of a
@@ -41,6 +43,7 @@ func (p *pages) binderOf(c *site.Request, a directory.Account, month int) (b Bin
 	}
 	b.Series, b.Closing, b.Wording = s.Series, s.Closing, p.books.Wording(directory.DateOf(at))
 	b.Head = p.headAt(p.books.From(), at)
+	b.Remarks = func(e certentry.Entry) string { return allRemarks(p.books, i18n.VI, e) }
 	b.Months, err = p.books.Months(s.Series)
 	return b, err
 }
@@ -123,7 +126,7 @@ func (b Binder) MonthPart(lines []certification.Line, month, part, parts int) ce
 		if x.Run.Cause != "" {
 			line.Cells = []string{x.Run.Numbers(), runWords(vi, x.Run)}
 		} else {
-			line.Cells = b.Wording.Row(x.Entry, strings.Join(remarks(vi, x.Entry), "; "))
+			line.Cells = b.Wording.Row(x.Entry, b.Remarks(x.Entry))
 		}
 		out.Lines = append(out.Lines, line)
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -11,6 +12,7 @@ import (
 	"motcua/directory/catalogue/tariff"
 	"motcua/directory/input"
 	"motcua/node/base/i18n"
+	"motcua/node/base/sorting"
 	"motcua/node/casework/query"
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
@@ -19,6 +21,7 @@ import (
 	"motcua/node/payment/receipt"
 	"motcua/node/store/numbering"
 	"motcua/node/web/pages/desk"
+	"motcua/node/web/present"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
 )
@@ -236,6 +239,8 @@ func left(v query.Dossier) uint64 {
 func (h *FeeActs) refundFields(x *desk.ActRequest) []ui.Field {
 	l, v, in := x.Lang, x.Dossier, x.Typed
 	f := ui.Field{Name: "payment", Label: l.T("fee.payment"), Kind: ui.RadioField}
+	f.Auto = "off" // Back must tick no other
+
 	var bill dossier.Bill // of a free procedure there is none
 	if v.Bill != nil {
 		bill = *v.Bill
@@ -252,7 +257,13 @@ func (h *FeeActs) refundFields(x *desk.ActRequest) []ui.Field {
 		Value: in.Get("amount"), Width: "m", Auto: "off", Optional: true,
 	}
 	offer := h.till.Offer(x.Actor, v.Procedure, tariff.Case{})
-	return append([]ui.Field{f, amount}, NextReceiptFields(l, offer, in)...)
+	fields := []ui.Field{f, amount}
+	if wasRefunded(v) {
+		fields = append(fields, ui.Field{
+			Name: "whole", Label: l.T("refund.whole"), Kind: ui.CheckField, Value: in.Get("whole"), Optional: true,
+		})
+	}
+	return append(fields, NextReceiptFields(l, offer, in)...)
 }
 
 // NextReceiptFields ask for the receipt that a correction needs. There are none where the node makes it.
@@ -266,16 +277,32 @@ func NextReceiptFields(l i18n.Lang, o payment.Offer, in url.Values) []ui.Field {
 	return out
 }
 
+// wasRefunded tells whether a payment was taken back before. Then a form without an amount may be the one of that
+// refund, to which a browser has gone back.
+func wasRefunded(v query.Dossier) bool {
+	return v.Bill != nil && slices.ContainsFunc(v.Bill.Payments, func(p dossier.Payment) bool { return p.Back != 0 })
+}
+
 func readPayment(x *desk.ActRequest) []ui.Problem {
 	id, err := digest.Parse(x.Typed.Get("payment"))
 	entered(x).payment = id
 	faults := x.FaultUnless(err == nil, "payment", "fault.payment")
 	if site.Typed(x.Typed, "amount") == "" {
-		return faults
+		isMeant := x.Typed.Get("whole") != "" || !wasRefunded(x.Dossier)
+		return append(faults, x.FaultUnless(isMeant, "amount", "refund.say_whole")...)
 	}
 	amount, ok := site.TypedMoney(x.Typed, "amount")
 	entered(x).part = dossier.Paid{
 		Amount: amount, Series: input.Plain(x.Typed.Get("series")), Number: site.TypedCode(x.Typed, "number"),
 	}
 	return append(faults, x.FaultUnless(ok && amount > 0, "amount", "fault.money")...)
+}
+
+// reasonFirst puts the compulsory reason of a refund before the next receipt, which few refunds need.
+func reasonFirst(_ *site.Request, s desk.ActSlot) error {
+	if s.Act.Entry.Kind == action.Refunded {
+		rank := func(f ui.Field) int { return present.OneIf(f.Name == "series" || f.Name == "number") }
+		sorting.SortStableFunc(s.Page.Fields, func(a, b ui.Field) int { return rank(a) - rank(b) })
+	}
+	return nil
 }

@@ -48,6 +48,13 @@ func putTariffs(c *site.Request, out *catalogue.Procedure, d terms.Definition) {
 		}
 	}
 
+	withCopy := terms.Situation{Day: c.Date(), Channel: dossier.InPerson, Answers: []byte(`{"copies": 1}`)}
+	for _, l := range terms.FeesOf(d, withCopy).Lines {
+		if tariff.IsExtra(l.Fee) {
+			out.Extras = append(out.Extras, feeOfLine(c, l))
+		}
+	}
+
 	for i, f := range out.Fees {
 		if listed && len(ways[f]) < len(channels) { // without a rate, the fee's own note names its channels
 			out.Fees[i].Name += " (" + strings.Join(ways[f], ", ") + ")"
@@ -112,7 +119,7 @@ func fillPortal(slots *portal.Slots, tl *payment.Service, platform *checkout.Ser
 	slots.Tracked.Add(putUnpaid)
 	slots.Needs.Add(func(c *site.Request, s portal.NeedsSlot) error {
 		for _, v := range s.Open {
-			if v.Bill == nil || v.Bill.Owed() == 0 || hasPaid(v) || v.Outcome == dossier.Rejected {
+			if v.Bill == nil || v.Bill.Owed() == 0 || hasPaid(v) {
 				continue
 			}
 			n := portal.Need{
@@ -122,8 +129,8 @@ func fillPortal(slots *portal.Slots, tl *payment.Service, platform *checkout.Ser
 			if n.URL == "" && v.Giro == nil {
 				n.Button = c.Lang.T("need.pay_how")
 			}
-			if v.Due != 0 && !v.Summary().Phase.Asked() {
-				n.Detail = c.Lang.T("due.title") + " " + c.Lang.Date(v.Due.Time())
+			if v.Due != 0 && v.Summary().Clock == status.Running {
+				n.Detail = c.Lang.T("need.result_due") + " " + c.Lang.Date(v.Due.Time())
 			}
 			*s.Needs = append(*s.Needs, n)
 		}

@@ -39,6 +39,7 @@ func Mount(h *site.Host, inSearch *catalogue.Feature, atPortal *portal.Feature, 
 	atDesk.Acts.Handle(action.Refunded, desk.ActHandler{Do: acts.refund})
 	atDesk.Acts.Field(action.Charges, desk.ActField{Show: chargeFields, Read: readCharges})
 	atDesk.Acts.Field(action.Payment, desk.ActField{Show: acts.payFields, Read: readPaid})
+	atDesk.Slots.Act.Add(reasonFirst)
 	atDesk.Acts.Field(action.PaymentMade, desk.ActField{Show: acts.refundFields, Read: readPayment})
 	atDesk.Slots.Fee = desk.FeeForm{Fields: acceptingFields, Read: TypedFeeChoice}
 	fillPayment(o, inSearch, atPortal, atDesk)

@@ -28,7 +28,8 @@ import (
 	"motcua/node/web/ui"
 )
 
-// ByHandPath is the one pile of all that waits for a pen: decisions, refusals, ministries' papers and certifications.
+// ByHandPath is the one pile of all that waits for a pen: decisions, refusals, ministries' papers, letters,
+// memorandums and certifications.
 const ByHandPath = "/desk/by-hand"
 
 // HandPile lists what waits for a pen and the seal.
@@ -101,6 +102,8 @@ func mountByHand(h *site.Host, atDesk *desk.Feature) *Pen {
 	})
 
 	atDesk.Slots.Dossier.Add(p.addButtons)
+	atDesk.Slots.Dossier.Add(p.addWhatIsLeft)
+	atDesk.Slots.Act.Add(warnOfOriginals)
 	atDesk.Slots.Act.Add(func(c *site.Request, s desk.ActSlot) error {
 		handsOut := slices.Contains([]action.Kind{action.Reported, action.Returned, action.PartReturned}, s.Act.Entry.Kind)
 		if handsOut && s.Act.Dossier.AwaitsSignature() {
@@ -114,14 +117,16 @@ func mountByHand(h *site.Host, atDesk *desk.Feature) *Pen {
 // counts turns red once a paper has waited overnight.
 func (h *Pen) counts(c *site.Request, a directory.Account) ([]ui.Count, error) {
 	rows, errRows := h.sheets.Waiting(a)
+	papers, errPapers := h.sheets.Papers(a, digest.Digest{})
 	entries, err := h.books.Pile(a)
 
 	today := c.Date().Time().UnixMilli()
 	old := slices.ContainsFunc(rows, func(r store.Row) bool { return r.Updated < today }) ||
 		len(entries) > 0 && entries[0].At < today
+	n := len(rows) + len(papers) + len(entries)
 	return []ui.Count{
-		{Label: c.Lang.T("by_hand.pile"), URL: c.Base() + ByHandPath, N: len(rows) + len(entries), Alarm: old},
-	}, errors.Join(errRows, err)
+		{Label: c.Lang.T("by_hand.pile"), URL: c.Base() + ByHandPath, N: n, Alarm: old},
+	}, errors.Join(errRows, errPapers, err)
 }
 
 func scanURL(c *site.Request, chain digest.Digest, ref string) string {
@@ -193,6 +198,9 @@ func (h *Pen) show(c *site.Request, a directory.Account, out HandPile, ticked []
 
 	for _, s := range sheets {
 		out.Papers = append(out.Papers, h.lineOf(c, a, s))
+	}
+	if err := h.addPapers(c, a, only, &out); err != nil {
+		return err
 	}
 	if err := h.Certifications.AddLines(c, a, only, &out); err != nil {
 		return err
@@ -298,6 +306,10 @@ func (h *Pen) confirm(c *site.Request, a directory.Account) error {
 		return err
 	}
 	refs := in["entry"]
+	isPrinted := func(ref string) bool { _, printed := h.printed.Get(ref); return printed }
+	if in.Has("all") && slices.ContainsFunc(shownRefs(in.Get("left")), isPrinted) { // the button meant other papers
+		return h.showFault(c, a, form.Wrong("", "by_hand.printed_since"))
+	}
 	if in.Has("all") {
 		refs = slices.Concat(refs, shownRefs(in.Get("shown")))
 		refs = slices.Compact(sorting.Sorted(refs))
@@ -316,6 +328,11 @@ func (h *Pen) confirm(c *site.Request, a directory.Account) error {
 		}
 	}
 
+	letters, err := h.sheets.ConfirmPapers(c.R.Context(), a, refs)
+	if err != nil {
+		return err
+	}
+
 	certified, faults, err := h.Certifications.Confirm(c, a, refs, in)
 	switch {
 	case errors.Is(err, desk.ErrAnswered):
@@ -330,7 +347,7 @@ func (h *Pen) confirm(c *site.Request, a directory.Account) error {
 		return c.Redirect("/desk/return?dossier=" + chain.String())
 	}
 
-	signed := len(sheets) + certified
+	signed := len(sheets) + letters + certified
 	if signed < len(refs) {
 		return c.RedirectDone(ByHandPath, "hand_signed_rest")
 	}

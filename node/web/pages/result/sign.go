@@ -14,10 +14,12 @@ import (
 	"motcua/node/document/pades"
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
+	"motcua/node/dossier/resultkind"
 	"motcua/node/dossier/warning"
 	"motcua/node/office"
 	"motcua/node/result"
 	"motcua/node/result/approval"
+	"motcua/node/result/registry"
 	"motcua/node/signing"
 	"motcua/node/signing/signer"
 	"motcua/node/web/pages/desk"
@@ -217,8 +219,15 @@ func (h *resultActs) decideResult(ctx context.Context, x *desk.ActRequest, token
 }
 
 func (h *resultActs) correctResult(ctx context.Context, x *desk.ActRequest, token string) error {
-	return h.results.Correct(ctx, x.Actor, x.Dossier.Chain, entered(x).result, x.Input.Reason,
-		entered(x).given, token)
+	given := entered(x).given
+	k, _ := h.queue.Drafts.DirectCase(x.Actor, x.Dossier.Chain, replacedFile(x)) // the act reports an error
+	if k != nil && k.Origin.Kind == resultkind.Register && given.File == nil && given.Draft == nil {
+		var err error
+		if given.File, err = registry.Note(x.Dossier.Code, k.Plan.Register.Name, x.Input.Reason); err != nil {
+			return err
+		}
+	}
+	return h.results.Correct(ctx, x.Actor, x.Dossier.Chain, entered(x).result, x.Input.Reason, given, token)
 }
 
 func (h *resultActs) recallResult(ctx context.Context, x *desk.ActRequest, token string) error {
