@@ -68,6 +68,7 @@ const (
 	DutySet   News = 111 // the tax office has given its notice
 	Resumed   News = 112 // the clock goes on after a financial duty
 	FeeDue    News = 113 // a fee is to be paid, or another amount than before
+	FeeWaived News = 114 // what was demanded is not owed any more, and was not paid
 
 	trial News = 255 // of the settings; never stored
 )
@@ -75,7 +76,8 @@ const (
 // names are the words for the news in keys of package i18n and in settings.
 var names = map[News]string{
 	PartReady: "part", DutySet: "duty", Resumed: "resumed", Undelivered: "undelivered", lost: "lost", FeeDue: "fee",
-	Filed: "filed", Complained: "complained", Changed: "changed", Reminded: "reminded", Unanswered: "unanswered",
+	FeeWaived: "waived",
+	Filed:     "filed", Complained: "complained", Changed: "changed", Reminded: "reminded", Unanswered: "unanswered",
 	Accepted: "accepted", Refused: "refused", Asked: "asked", Completed: "completed", Extended: "extended",
 	Ready: "ready", Returned: "returned",
 	Stopped: "stopped", Moved: "moved", Arrived: "arrived", Amended: "amended", trial: "trial",

@@ -54,7 +54,7 @@ type Gateway struct {
 }
 
 // DefaultSMS is what an SMS is paid for unless the settings say otherwise: what the applicant has to act on.
-func DefaultSMS() []News { return []News{Asked, Ready, Amended, DutySet, Refused, FeeDue} }
+func DefaultSMS() []News { return []News{Asked, Ready, Amended, DutySet, Refused, FeeDue, FeeWaived} }
 
 // Takes tells whether news goes by a channel.
 func (s Settings) Takes(c Channel, n News) bool {

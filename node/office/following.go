@@ -9,6 +9,7 @@ import (
 	"motcua/node/casework/correction/replacement"
 	"motcua/node/casework/warnings"
 	"motcua/node/dossier"
+	"motcua/node/result/handsign"
 	"motcua/node/result/registry"
 	"motcua/node/store/ledger"
 )
@@ -72,6 +73,7 @@ func (ac *Acts) followRoot(
 
 	ac.Ledger.Lists(change)
 	registry.Follow(change, before, next, plan)
+	handsign.Follow(change, &before, &next, chain[len(chain)-1].Event)
 
 	change.Also(ac.contacts.Remember(next))
 	if !replacement.NotesOnlySignature(chain, held.Brought) { // else the applicant has heard of that result
@@ -111,6 +113,7 @@ func (ac *Acts) followChild(
 
 	ac.Ledger.Lists(change)
 	registry.Follow(change, held.State, next, held.Plan)
+	handsign.Follow(change, &held.State, &next, chain[len(chain)-1].Event)
 	if err := ac.Post.followRequest(ctx, change, next, chain, held.Brought); err != nil {
 		return err
 	}

@@ -19,6 +19,7 @@ import (
 	"motcua/node/records/archive"
 	"motcua/node/records/selfaudit/dossieraudit"
 	"motcua/node/result/approval"
+	"motcua/node/result/handsign"
 	"motcua/node/result/registry"
 	"motcua/node/store"
 	"motcua/node/store/env"
@@ -100,6 +101,7 @@ func (o *Office) featureModules() []module.Module {
 		o.Checkout.Module(),
 		o.Clocks.Module(),
 		o.Complaints.Module(),
+		o.Contact.Module(),
 		o.Corrections.Module(),
 		o.Credits.Module(),
 		o.Disposal.Module(),
@@ -137,7 +139,8 @@ func (o *Office) featureModules() []module.Module {
 		approval.Module(),
 		o.Proposals.Drafts.Replacements().Module(),
 		quota.Module(),
-		registry.Module(),
+		handsign.Module(),
+		registry.Module(o.Env),
 		revocation.Module(),
 		team.Module(),
 		payment.Module(&o.Till),

@@ -32,6 +32,7 @@ import (
 	"motcua/node/casework/reuse"
 	"motcua/node/casework/team"
 	"motcua/node/casework/termination"
+	"motcua/node/catalogue/contact"
 	"motcua/node/catalogue/finder"
 	"motcua/node/integration/events"
 	"motcua/node/integration/migrate"
@@ -110,6 +111,7 @@ type Office struct {
 	Public   publish.Service
 	Outages  outage.Register
 	Clocks   outage.Clocks
+	Contact  contact.Service
 	Watch    escalation.Service
 	Urges    urge.Service
 	Misses   finder.Misses
@@ -272,8 +274,9 @@ type Calls struct {
 		erasure.Servers
 		Unpoint(context.Context, []directory.Tag) error
 	}
-	// Deposits may be nil in a simulation.
+	// Deposits and Contact may be nil in a simulation.
 	Deposits tombstone.Servers
+	Contact  contact.Servers
 	// Steward asks for the people of the province; nil in a simulation that has none.
 	Steward func(directory.Account) admin.Tool
 }
@@ -287,7 +290,7 @@ func CallsOf(c *client.Client) Calls {
 		},
 		Tracks: c, Reports: c, Numbers: c, Steward: c.AsSteward,
 		Mandates: client.Persons{Client: c}, Pointers: client.Persons{Client: c},
-		Destructions: client.Destructions{Client: c}, Deposits: client.Deposits{Client: c},
+		Destructions: client.Destructions{Client: c}, Deposits: client.Deposits{Client: c}, Contact: c,
 	}
 }
 

@@ -124,7 +124,7 @@ func TestAllThatIsKeptOutlastsRestoreAndSweep(t *testing.T) {
 		d.sweep(n)
 	}
 	// A sheet that was lost would be made again, with this number on it.
-	ot.Must(t, d.Offices[ot.Commune].Press.SetPhone(t.Context(), d.Admin(ot.Commune), "02583000000"))
+	ot.Must(t, d.Offices[ot.Commune].Contact.Set(t.Context(), directory.OfficeContact{Phone: "02583000000"}))
 	for what, after := range d.kept() {
 		if reflect.ValueOf(after).IsZero() || !reflect.DeepEqual(before[what], after) {
 			t.Errorf("%s: lost or changed", what)

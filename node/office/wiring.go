@@ -33,6 +33,7 @@ import (
 	"motcua/node/casework/team"
 	"motcua/node/casework/termination"
 	"motcua/node/casework/warnings/personfact"
+	"motcua/node/catalogue/contact"
 	"motcua/node/catalogue/finder"
 	"motcua/node/integration/events"
 	"motcua/node/integration/migrate"
@@ -321,6 +322,7 @@ func assemble(c Config) *Office {
 			Offices: c.Offices, Complaints: &o.Complaints,
 		},
 		Outages: outage.Register{Env: here, Rights: &o.Rights, Files: &o.Mender},
+		Contact: contact.Service{Env: here, Servers: c.Contact},
 		Clocks:  outage.Clocks{Env: here, Ledger: &o.Ledger, Acts: &o.Acts, Post: &o.Post},
 		Centre:  console.Console{Env: here, As: c.Steward},
 

@@ -135,14 +135,7 @@ func TestALaterHolidayLosesNoAppointment(t *testing.T) {
 	guest := p.nodes[district].browser(t).get(timesOf(26)).books(26, 8, "name", "Lê Thị Sáu", "phone", "0905001234")
 	clerk.get("/vi/desk/appointments").omits("Cần gọi báo")
 
-	p.publish(func() {
-		days := &p.full.Calendar
-		days.Version++
-		days.Years = slices.Clone(days.Years)
-		year := &days.Years[slices.IndexFunc(days.Years, func(y directory.CalendarYear) bool { return y.Year == 2026 })]
-		off := directory.DayOff{Date: "2026-11-26", Name: directory.Text{VI: "Nghỉ bão", EN: "Storm"}}
-		year.Off = append(slices.Clone(year.Off), off)
-	})
+	p.declareDayOff("2026-11-26")
 	clerk.get("/vi/desk/appointments").link("day=clashes").sees("Lê Thị Sáu", "0905001234")
 	guest.get(guest.path).sees("không còn làm việc").link("/move").link("day=2026-11-27").books(27, 8).sees("Đã đặt")
 	clerk.get("/vi/desk/appointments").omits("Cần gọi báo")
@@ -201,4 +194,25 @@ func TestTwoBookingsOfOneTelephoneGetTwoTickets(t *testing.T) {
 	}
 	kiosk.get("/vi/hall/arrive").fill("/arrive", "phone", "0905111222").sees("A002", "từ 11:00")
 	kiosk.get("/vi/hall/arrive").fill("/arrive", "phone", "0905111222").sees("A001")
+}
+
+func (p *province) declareDayOff(day directory.Date) {
+	p.publish(func() {
+		days := &p.full.Calendar
+		days.Version++
+		days.Years = slices.Clone(days.Years)
+		year := &days.Years[slices.IndexFunc(days.Years, func(y directory.CalendarYear) bool { return y.Year == 2026 })]
+		off := directory.DayOff{Date: day, Name: directory.Text{VI: "Nghỉ bão", EN: "Storm"}}
+		year.Off = append(slices.Clone(year.Off), off)
+	})
+}
+
+func TestABookingIsAmongWhatWaitsForHer(t *testing.T) {
+	t.Parallel()
+	p, _ := withAppointments(t)
+	hai := p.nodes[district].registered(t, "hai.nguyen")
+	at := hai.get(timesOf(26)).books(26, 8).sees("Đã đặt").path
+
+	hai.get("/vi/dossiers").sees("08:00", "Vĩnh Hòa").link(at).link("/cancel").fill("/cancel").sees()
+	hai.get("/vi/dossiers").omits("08:00")
 }

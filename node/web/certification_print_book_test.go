@@ -15,7 +15,8 @@ import (
 func TestThePartsOfAMonthHaveEachLineOnce(t *testing.T) {
 	e := formulatest.Entry(certentry.Copy)
 	b := certificationpages.Binder{
-		Series: e.Ref.Series, Wording: new(formula.Cache).On(formulatest.Annexes{}, e.Day()),
+		Remarks: func(certentry.Entry) string { return "" },
+		Series:  e.Ref.Series, Wording: new(formula.Cache).On(formulatest.Annexes{}, e.Day()),
 	}
 	var lines []certification.Line
 	for n := range uint32(11) {

@@ -4,8 +4,6 @@ import (
 	"testing"
 	"time"
 
-	"motcua/node/casework/counter"
-	"motcua/node/dossier"
 	"motcua/node/dossier/certentry"
 )
 
@@ -80,19 +78,6 @@ func TestAnExemptCertificationNamesItsGround(t *testing.T) {
 	b.get(copyEntry+"1/strike").enter("why", "Sai").link("/certify?dossier=").enter("p1-copies", "4").enter()
 	b.get(copyEntry + "2").sees("theo Quyết định 12")
 	b.get("/vi/desk/cash").sees("Không có khoản thu nào").omits("Sổ chứng thực ghi")
-}
-
-func TestTheCopiesOfABirthAreCharged(t *testing.T) {
-	t.Parallel()
-	p, b := certifying(t)
-	p.full.Procedures = procedures2025()
-	s, err := p.nodes[commune].Reception.Receive(t.Context(), p.Accounts["lan"], counter.Visit{
-		Procedure: "1.001193", Applicant: dossier.Applicant{Name: "Lê Ba"},
-		Answers: []byte(`{"copies_wanted": true, "copies": 3}`),
-	}, "")
-	must(t, err)
-	b.get("/vi/desk/dossiers/" + s.Chain.String()).sees("Thu phí 3 bản sao").link("/counter/copies?")
-	b.holds("p1-name", "Lê Ba", "p1-copies", "3").enter().sees("Đã thu 24.000")
 }
 
 func TestPayingLaterKeepsTheButtonThatConfirmsDocuments(t *testing.T) {

@@ -93,7 +93,7 @@ func TestAnOfficerConfirmsTheTimeWhileTheLineIsCut(t *testing.T) {
 	}
 	b := n.desk(t, "desk").sees("The server's clock may be wrong")
 	admin := n.desk(t, "admin")
-	admin.get("/en/desk/registers/phone").submit("phone", "02583800000").isAt("/en/desk/clock").sees("it is kept")
+	admin.get("/en/desk/office").submit("phone", "02583800000").isAt("/en/desk/clock").sees("it is kept")
 	b.get("/en/desk/counter").isAt("/en/desk/clock").sees("before the office last worked").holds("time", "")
 	b.enter("time", "26/12/2026").says("Enter both date and time")
 	b.enter("time", typedTime(time.Now().AddDate(-1, 0, 0))).sees("confirm once more").enter().says("before this server")
@@ -106,7 +106,7 @@ func TestAnOfficerConfirmsTheTimeWhileTheLineIsCut(t *testing.T) {
 		t.Errorf("the evidence says %q", told.Dates)
 	}
 	admin.get(admin.path).isAt("/en/desk/clock").sees("Cán bộ desk").enter("time", typedTime(time.Now()))
-	admin.isAt("/en/desk/registers/phone").holds("phone", "02583800000")
+	admin.isAt("/en/desk/office").holds("phone", "02583800000")
 	n.browser(t).get("/en/desk/sign-in").sees("an officer has confirmed").lacks("Cán bộ")
 }
 

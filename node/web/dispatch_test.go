@@ -10,6 +10,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/account"
+	"motcua/node/base/i18n"
 	"motcua/node/dossier"
 	"motcua/node/oversight/escalation/stall"
 	"motcua/node/store/ledger"
@@ -202,4 +203,17 @@ func checkStretches(t *testing.T, pl dossier.Plan) {
 		}
 		s.Done = step.ID
 	}
+}
+
+func TestTheSlipAfterASupplementHasTheNewDate(t *testing.T) {
+	t.Parallel()
+	p, b := wardAlone(t)
+	at := b.takesPapers(1, "1.013831")
+	b.get(at+"/ask").fill("/ask", "title-0", "Trang 2", "other-0", "Thiếu").sees()
+	p.later(48 * time.Hour)
+
+	b = p.nodes[firstWard].officer(t, "xa").get(at + "/complete")
+	b.attach(b.form("/complete"), "", nil, b.first(`name="(on-paper-[^"]+)"`), b.first(`<option value="([^"]+)"`)).sees()
+	due := time.Unix(p.heldByWard(at).State.Due, 0)
+	b.get(strings.Replace(at, "dossiers", "sheets", 1) + "/rectified").printSays(i18n.VI.Date(due))
 }

@@ -122,11 +122,12 @@ func TestThePriceOfABirthHasItsCopies(t *testing.T) {
 	t.Parallel()
 	p, b, _ := onlyOffice(t, firstWard)
 	const plan = "/en/life/birth/plan?a-foreign_birth=no&a-poor_single=no&a-parents=married&a-extra_copies="
-	b.get(plan + "no").omits("Fee for a copy").get(plan + "yes").sees("Fee for a copy 8,000")
+	b.get(plan + "no").omits("Fee for extra copies").get(plan + "yes").sees("Fee for extra copies 8,000")
+	b.get("/en/procedures/2.000986").sees("Free", "Fee for extra copies: 8,000")
 	draft := b.get("/en/procedures/2.000986/start").fill("/start").sees().path
-	b.get(draft + "/check").sees("Free").omits("Fee for a copy")
+	b.get(draft + "/check").sees("Free").omits("Fee for extra copies")
 	b.postsForm(draft, append(p.sampleOf("2.000986", ""), "copies_wanted", "true", "copies", "2")...)
-	b.get(draft + "/check").sees("Fee for a copy 16,000").fill("/submit").sees("There is a fee")
+	b.get(draft + "/check").sees("Fee for extra copies 16,000").fill("/submit").sees("There is a fee")
 }
 
 func TestAProcedureRecommendsOneWay(t *testing.T) {

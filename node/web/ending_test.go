@@ -3,12 +3,17 @@ package web
 import (
 	"net/http"
 	"path"
+	"slices"
 	"strings"
 	"testing"
 
 	"motcua/directory"
 	"motcua/node/dossier"
+	"motcua/node/dossier/overview"
+	"motcua/node/store"
+	"motcua/node/store/lifecycle"
 	"motcua/node/testkit/mock/trustmock"
+	"motcua/node/testkit/officetest"
 	"motcua/node/web/pages/result"
 )
 
@@ -66,7 +71,7 @@ func TestEndingWithdrawnReopenedAndStoppedAgain(t *testing.T) {
 	s.hai.get(endMine).sees("Đã ghi nhận yêu cầu dừng").link("/sheets/withdraw").showsPDF()
 	s.setLine(district, true)
 	s.settle()
-	s.hai.get(endMine).sees("Đã dừng giải quyết").link("/sheets/stop").showsPDF()
+	s.hai.get(endMine).sees("Đã rút hồ sơ").link("/sheets/stop").showsPDF()
 	s.huyen.get(part).sees("Phần việc này đã dừng: người nộp rút hồ sơ")
 	s.xa.get(s.atDesk).link("/reopen").fill("/reopen", "reason", "Xin tiếp tục").sees("Đã mở lại hồ sơ")
 	s.xa.link("/discontinue").fill("/discontinue", "cause", "5", "reason", "Đã có hồ sơ số 7")
@@ -183,4 +188,30 @@ func TestEndingWithAllRecalledSaysWhatToDo(t *testing.T) {
 	doesAct(b.get(paths[0]), "/recall", "reason", "Cấp nhầm")
 	p.carry()
 	xa.get(xa.path).sees("không có gì để trả").link("/reopen")
+}
+
+func TestAComplaintGoesToTheOfficeThatDecided(t *testing.T) {
+	t.Parallel()
+	p := newProvince(t)
+	hai, huyen, paths := p.atDistrict(t, 1)
+	doesWithFile(huyen.get(paths[0]), "/decide", "outcome", "rejected", "reason", "Không đủ điều kiện").sees()
+	doesAct(huyen, "/report").sees()
+	p.carry()
+
+	hai.get("/vi/dossiers/"+firstCode).link("/complaints/new").holds("office", string(district))
+	code := path.Base(hai.fill("/new", "kind", "complaint", "words", "Từ chối sai", "address", "Thôn 1").sees().path)
+	code, _, _ = strings.Cut(code, "?")
+	p.carry()
+	doesAct(huyen.get("/vi/desk/complaints/"+code), "/take_up").sees()
+	doesAct(huyen, "/answer", "finding", "right", "words", "Sẽ giải quyết lại").sees()
+	p.carry()
+	hai.get("/vi/dossiers").sees("Đọc phản hồi")
+
+	n := p.nodes[district]
+	id := officetest.MustOf(n.Complaints.AtDesk(p.Accounts["huyen"], code)).ID()
+	looks, err := lifecycle.View(n.Store, func(tx *store.Tx) ([]overview.Look, error) { return tx.Looks(id, 9) })
+	must(t, err)
+	if !slices.ContainsFunc(looks, func(l overview.Look) bool { return l.Name == "Cán bộ huyen" }) {
+		t.Errorf("the access log lacks who has answered: %+v", looks)
+	}
 }

@@ -87,8 +87,9 @@ func (w *entranceWorld) bounds(t *testing.T) {
 		t.Errorf("one account has %d messages sent, and the others %d", one, all)
 	}
 	var err error
+	named := vouched.Naming(t.Context(), ownerName, "")
 	for i := 0; i < 220 && err == nil; i++ {
-		_, err = codes.AskToRecover(vouched.Naming(t.Context(), ownerName, ""), i18n.EN, fmt.Sprint("nobody", i), directory.ByPhone)
+		_, err = codes.AskToRecover(named, i18n.EN, fmt.Sprint("nobody", i), directory.ByPhone)
 	}
 	if !errors.Is(err, account.ErrManyCodes) {
 		t.Errorf("220 lost passwords at once: %v", err)

@@ -90,8 +90,10 @@ func TestAWardsTableHasTheFeeOfAMortgage(t *testing.T) {
 func TestWhatIsOwedIsPaidWhereTheResultIsReturned(t *testing.T) {
 	t.Parallel()
 	p, b := atCounter(t)
+	entries := 0
 	ready := func(at string) *browser {
-		b.issues(at, pdf, "1").sees("Chờ trả")
+		entries++
+		b.issues(at, pdf, fmt.Sprint(entries)).sees("Chờ trả")
 		return b.get(at + "/return")
 	}
 	later, unsaid := b.takesIn(1, marriageAgain, payment.FeePrefix+"fee-0", "30.000", payment.FeePrefix+"means", "0"),

@@ -184,7 +184,7 @@ func TestAWithdrawnDossierCostsNothingMore(t *testing.T) {
 		"holder", "UBND")
 	at := xa.get("/vi/desk/submissions/" + alias).fill("/accept").path
 	hai.get("/vi/dossiers").link("/dossiers/H32").sees("Cần nộp phí", "0123456789").link("/withdraw").fill("/withdraw")
-	hai.get("/vi/dossiers").link("/dossiers/H32").sees("Đã dừng giải quyết", "Nếu vẫn có nhu cầu", "Không thu thêm")
+	hai.get("/vi/dossiers").link("/dossiers/H32").sees("Đã rút hồ sơ", "Nếu vẫn có nhu cầu", "Không thu thêm")
 	for _, b := range []*browser{hai, xa.get(at), xa.get("/vi/desk/list?view=all")} {
 		if s := b.text(); strings.Contains(s, "còn thiếu") || strings.Contains(s, "0123456789") ||
 			strings.Contains(s, "Còn phải nộp") || strings.Contains(s, "Cần nộp phí") {

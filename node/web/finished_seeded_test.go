@@ -21,7 +21,6 @@ import (
 	"motcua/directory/catalogue/tariff"
 	"motcua/node/casework/outage"
 	"motcua/node/catalogue/branding"
-	"motcua/node/catalogue/contact"
 	"motcua/node/catalogue/formfile"
 	"motcua/node/payment"
 	"motcua/node/store"
@@ -186,7 +185,7 @@ func (w *watchedPortal) changes() []portalChange {
 		{"a form's file", w.moveFormFile},
 		{"an own rate", func() { must(w.t, w.Till.SetRate(ctx, p.Accounts["xa"], w.ownRate())) }},
 		{"an own rate, after its commit", func() { w.Routes.SetOwnRates([]tariff.Rate{w.ownRate().Rate()}) }},
-		{"the office's telephone", func() { must(w.t, contact.Set(ctx, w.Store, directory.Office{}, "", phone())) }},
+		{"the office's telephone", func() { must(w.t, w.Contact.Set(ctx, directory.OfficeContact{Phone: phone()})) }},
 		{"an outage", w.beginOrEndOutage},
 		{"the statistics", func() { must(w.t, w.Public.Sign(ctx)) }},
 		{"the connection", func() { p.setLine(commune, !w.Line()) }},

@@ -1,17 +1,21 @@
 package web
 
 import (
+	"bytes"
+	"net/http"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"motcua/directory"
+	"motcua/node/base/i18n"
 )
 
 var filledButton = regexp.MustCompile(`<button>|class="button"`)
 
-// isHeaded wants a heading on an applicant's page of a dossier, at most one filled button, and three folds.
+// isHeaded wants a heading on an applicant's page of a dossier, at most one filled button, and four folds.
 func (b *browser) isHeaded(want string) *browser {
 	b.t.Helper()
 	if got := b.sees().part("<h1>", "</h1>").text(); !strings.Contains(got, want) {
@@ -22,8 +26,8 @@ func (b *browser) isHeaded(want string) *browser {
 	if n := len(filledButton.FindAllString(main, -1)); n > 1 {
 		b.t.Errorf("filled buttons = %d, want at most 1", n)
 	}
-	if n := strings.Count(main, "<details"); n != 3 {
-		b.t.Errorf("folds = %d, want 3", n)
+	if n := strings.Count(main, "<details"); n != 4 {
+		b.t.Errorf("folds = %d, want 4", n)
 	}
 	return b
 }
@@ -48,9 +52,9 @@ func TestARefusalDoesNotWaitForItsFee(t *testing.T) {
 	citizen.get("/vi/dossiers").sees("Cần nộp phí 24.000")
 
 	page := decidesOwing(p, desk, "outcome", "rejected", "reason", "Bản chính bị tẩy xóa")
-	citizen.get("/vi/dossiers").sees(notGranted).omits("Cần nộp phí").omits("Nhận kết quả")
+	citizen.get("/vi/dossiers").sees(notGranted, "24.000").omits("Nhận kết quả")
 	citizen.get(mine).isHeaded(notGranted).omits("chỉ được mở")
-	citizen.part("mine-card", "<details").sees("Bản chính bị tẩy xóa", "giay.pdf", "Nộp lại", "khiếu nại").omits("24.000")
+	citizen.part("mine-card", "<details").sees("Bản chính bị tẩy xóa", "giay.pdf", "Nộp lại", "khiếu nại", "24.000")
 	if got := citizen.link("/files/").body; got != string(pdf) {
 		t.Errorf("the notice = %.40q, want its file", got)
 	}
@@ -124,4 +128,63 @@ func TestABirthWithoutItsInsuranceCardIsPartlyGranted(t *testing.T) {
 	mother.get("/vi/dossiers").sees("Được chấp thuận một phần")
 	mother.get("/vi/dossiers/" + firstCode).isHeaded("Được chấp thuận một phần")
 	mother.part("mine-card", "<details").sees("Đã có thẻ", "Không được cấp", "Tải kết quả")
+}
+
+func TestNothingTellsARefusalBeforeItIsSigned(t *testing.T) {
+	t.Parallel()
+	const mine, reason = "/vi/dossiers/" + firstCode, "Bản chính bị tẩy xóa"
+	p, desk, citizen := owingProvince(t)
+	page := desk.get("/vi/desk/list?view=all").link("/dossiers/").path
+	unsigned := bytes.Replace(pdf, []byte("/ByteRange"), nil, 1)
+	doesAct(desk, "/step").get(page + "/decide")
+	desk.attach(desk.form("/decide"), "giay.pdf", unsigned, "outcome", "rejected", "reason", reason).sees()
+	desk.get("/vi/desk").sees("Đến lượt bạn", firstCode).omits("không có hồ sơ nào chờ")
+	p.carry()
+
+	citizen.get(mine).sees().omits(reason).lacks("step-bad")
+	citizen = p.nodes[commune].portalOf(t, "hai.nguyen")
+	citizen.get(mine + "/evidence").isRefused(http.StatusNotFound)
+
+	desk.get("/vi/desk/by-hand").enter("all", "shown").sees()
+	p.carry()
+	citizen.get(mine).sees(reason).get(mine + "/evidence").sees()
+}
+
+func TestADueDateOnANewHolidayMoves(t *testing.T) {
+	t.Parallel()
+	xa, tray := copiesWaiting(t)
+	at := xa.fill("/accept").path
+	tray.send()
+	n, p := tray.n, tray.n.p
+	due := time.Unix(n.roots()[0].Due, 0)
+	n.doJob(t, "outage/holidays")
+	xa.get(at).omits("trùng ngày nghỉ")
+
+	p.declareDayOff(directory.DateOf(due))
+	for range 2 {
+		n.doJob(t, "outage/holidays")
+	}
+	next := due.AddDate(0, 0, 1)
+	if got := time.Unix(n.roots()[0].Due, 0); !got.Equal(next) {
+		t.Errorf("due = %v, want %v", got, next)
+	}
+	xa.get(at).sees("trùng ngày nghỉ", "Nghỉ bão")
+	tray.sendsOne(i18n.VI.Date(next), "Nghỉ bão")
+}
+
+func TestAWaivedFeeIsTold(t *testing.T) {
+	t.Parallel()
+	xa, tray := copiesWaiting(t)
+	xa.fill("/accept")
+	tray.sendsOne("cần nộp phí 24.000")
+
+	doesAct(xa, "/charge", "fee-0", "0", "reason", "Hộ nghèo").sees()
+	tray.sendsOne("không còn phải nộp phí")
+}
+
+func TestQuotedCopiesAreChargedOnTheirDossier(t *testing.T) {
+	t.Parallel()
+	_, b := wardAlone(t)
+	b.get(b.takesWhole(1, birthAlone, "form-copies_wanted", "true", "form-copies", "3")).sees("24.000")
+	b.get(b.takesWhole(2, birthAlone)).omits("bản sao kèm theo")
 }

@@ -73,7 +73,7 @@ func TestLandTaxWaitsUntilAnOfficerRecordsIt(t *testing.T) {
 	b.get("/vi/desk").lacks("Thuế đất chờ ghi nhận")
 
 	applicant := j.nodes[district].browser(t).get("/vi/track").fill("/track", "code", tax.Dossier, "last", "0123")
-	applicant.sees("Nếu có thông báo thuế").omits("Không cần làm gì")
+	applicant.sees("Nộp tiền theo thông báo").omits("Không cần làm gì")
 
 	tax.Failed = true
 	j.took(j.nation.PushTaxPayment(t.Context(), tax))

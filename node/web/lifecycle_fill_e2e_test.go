@@ -41,7 +41,8 @@ var neverFilled = map[string][]string{
 		"lost/", "code/", "troubles", "handover/early", "messaging/declined", "till/incomplete",
 		"bridge/mended", "persons/inquiries", "ledger/forgotten-losses", "prints/resumed",
 	},
-	"needs an offline start": {"numbers/answers"},
+	"needs an offline start":            {"numbers/answers"},
+	"needs a booking at another office": {"booking/elsewhere"},
 	"only the server writes it": {
 		"update/served", "drills", "backup", "backup/settings", "backup/work", "upkeep",
 	},
@@ -102,7 +103,7 @@ func (w *fullProvince) setUp() {
 	w.phoneKey.at(signing.MySign)
 	b := w.clerk
 	b.get(certifyPath+"/settings/signers/id-vinh").enter("title", "Chủ tịch").sees()
-	b.get("/vi/desk/registers/phone").fill("/phone", "phone", "02583800000").sees()
+	b.get("/vi/desk/office").fill("/desk/office", "phone", "02583800000").sees()
 	b.get(bookPage+"/settings").fill("/settings", "sign", "UBND").sees()
 	template := []byte(b.get("/vi/desk/templates/file").body)
 	b.attach(b.get("/vi/desk/templates?procedure="+funeral).form("="+funeral), "mau.docx", template).sees()

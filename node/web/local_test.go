@@ -242,3 +242,13 @@ func TestTheEditorAdoptsWhatAnotherOfficeHasEntered(t *testing.T) {
 	b.get(draft+"/procedures/"+code).sees(kiteName, "Hợp đồng thuê địa điểm", "Thẩm định hồ sơ")
 	b.get(draft+"/procedures/"+code+"/procedures/0").holds("limit", "10")
 }
+
+// printSays wants some words in the PDF that is shown.
+func (b *browser) printSays(want string) {
+	b.t.Helper()
+	words, err := result.Words([]byte(b.body))
+	must(b.t, err)
+	if words = strings.Join(strings.Fields(words), ""); !strings.Contains(words, strings.ReplaceAll(want, " ", "")) {
+		b.t.Errorf("the print lacks %q: %s", want, words)
+	}
+}

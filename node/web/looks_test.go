@@ -23,7 +23,7 @@ func TestForgedCitizenIsSeen(t *testing.T) {
 	here.forged(t, p.nodes[island], victim, site.CitizenCookie).get("/vi/dossiers/" + code).omits("to khai.pdf")
 	away := p.nodes[island].browser(t).get("/vi/sign-in").fill("/sign-in", "login", "hai", "password", password)
 	away.at(here).get("/vi/dossiers/" + code).sees("to khai.pdf")
-	hai.get("/vi/dossiers/" + code).sees("người nộp xem hồ sơ · đăng nhập tại Ủy ban nhân dân thị trấn Trường Sa")
+	hai.get("/vi/dossiers/" + code).sees("dịch vụ công · đăng nhập tại Ủy ban nhân dân thị trấn Trường Sa")
 	if strings.Contains(hai.text(), "citizen") {
 		t.Error("the name of a kind of account is shown")
 	}

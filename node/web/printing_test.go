@@ -109,14 +109,14 @@ func TestPrintedRefusalHasTheStandardReasonAndThePhone(t *testing.T) {
 	alias := file(t, hai, "")
 	p.nodes[commune].officer(t, "xa").get("/vi/desk/submissions/"+alias).link("/refuse").sees(ground).
 		fill("/refuse", "standard", ground)
-	if xa := p.nodes[commune].officer(t, "xa").get("/vi/desk/registers/phone"); xa.status != http.StatusForbidden {
+	if xa := p.nodes[commune].officer(t, "xa").get(officeDetailsPage); xa.status != http.StatusForbidden {
 		t.Errorf("an officer at the admin's form: status %d", xa.status)
 	}
 	p.admin("quantri", commune)
 	admin := p.nodes[commune].officer(t, "quantri")
 	p.nodes[commune].enrol(admin)
-	admin.get("/vi/desk/registers").link("/phone").fill("/phone", "phone", "gọi tôi").says("Nhập số điện thoại")
-	admin.fill("/phone", "phone", "0258 3727 000").sees("0258 3727 000")
+	admin.get(officeDetailsPage).fill(officeDetailsPage, "phone", "gọi tôi").says("Nhập số điện thoại")
+	admin.fill(officeDetailsPage, "phone", "0258 3727 000").get(officeDetailsPage).holds("phone", "0258 3727 000")
 	hai.get("/vi/dossiers/"+alias).link("/sheets/refuse").printed(ground, "điện thoại 0258 3727 000", "Số: 01/PTC")
 }
 

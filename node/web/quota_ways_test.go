@@ -94,7 +94,7 @@ func TestAReplyWaitsForRoomAndAWithdrawalDoesNot(t *testing.T) {
 	p.carry()
 	xa := n.officer(t, "xa")
 	xa.get("/vi/desk/submissions/" + corrected).sees().omits("đúng.pdf")
-	n.browser(t).opens(withdrawn, secret).sees("Đã dừng giải quyết")
+	n.browser(t).opens(withdrawn, secret).sees("Đã rút hồ sơ")
 	p.freeDisks()
 	p.carry()
 	xa.get("/vi/desk/submissions/" + corrected).sees("đúng.pdf")

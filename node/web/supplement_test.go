@@ -89,11 +89,11 @@ func TestAnApplicantWithdrawsThroughThePages(t *testing.T) {
 	hai.get("/vi/dossiers/" + alias).link("/withdraw").sees("không thu hồi được")
 	hai.fill("/withdraw", "reason", "Nộp nhầm nơi").sees("Đã gửi yêu cầu rút hồ sơ")
 	p.carry()
-	hai.get("/vi/dossiers/"+alias).sees("Đã dừng giải quyết", "Nộp nhầm nơi")
+	hai.get("/vi/dossiers/"+alias).sees("Đã rút hồ sơ", "Nộp nhầm nơi")
 	if strings.Contains(hai.body, alias+"/withdraw") {
 		t.Error("it can be withdrawn again")
 	}
-	hai.get("/vi/dossiers/" + alias + "/withdraw").sees("Đã dừng giải quyết") // by Back
+	hai.get("/vi/dossiers/" + alias + "/withdraw").sees("Đã rút hồ sơ") // by Back
 	p.nodes[commune].officer(t, "xa").get("/vi/desk/list?view=all").link("/desk/dossiers/").sees("người nộp rút hồ sơ",
 		"Nộp nhầm nơi")
 }

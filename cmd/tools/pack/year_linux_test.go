@@ -60,7 +60,8 @@ func beginYear(t *testing.T) *year {
 	d := newNetworkOf(t, debian13)
 	y := &year{hostedProvince: d, pilot: d.province["server"], pc: d.add("office", "192.168.1.10")}
 	y.pilot.run("mount --make-rshared /") // as on a real machine, whose services see disks come and go
-	y.pilot.run("umount /srv/backup; mkdir /var/lib/motcua; mount -t tmpfs -o size=16g data /var/lib/motcua; " + secondDisk)
+	y.pilot.run("umount /srv/backup; mkdir /var/lib/motcua; mount -t tmpfs -o size=16g data /var/lib/motcua")
+	y.pilot.run(secondDisk)
 
 	alone, _, _ := strings.Cut(read(t, firstDayPage), growth)
 	password := captured(t, `First password: +(\S+)`, d.walk(t, alone))

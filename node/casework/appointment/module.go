@@ -36,6 +36,7 @@ func (s *Service) Module() module.Module {
 			lifecycle.Setting(settings, lifecycle.Book(closedDays)),
 			table(),
 			cancellationsTable(),
+			elsewhereTable(),
 		},
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"motcua/directory"
+	"motcua/node/store/lifecycle"
 	"motcua/node/store/peer"
 )
 
@@ -100,6 +101,12 @@ func (s *Service) serveTimes(_ context.Context, _, moving string) (Offer, error)
 // Book asks the office that the code names for a time. After an error of the connection, send the same wish again.
 func (s *Service) Book(ctx context.Context, w Wish) (Appointment, error) {
 	_, office, _ := ParseCode(w.Code)
+	if office != string(s.Code) && w.Account != "" {
+		if err := lifecycle.Put(ctx, s.Store, elsewhere, string(w.Account), office); err != nil {
+			return Appointment{}, err
+		}
+	}
+
 	a, err := ask(ctx, s, office, bookTopic, w, s.serveBook)
 	return a.unpack(err)
 }

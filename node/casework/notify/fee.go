@@ -12,8 +12,8 @@ import (
 	"motcua/node/store"
 )
 
-// An applicant is told of a fee when it is charged, and whenever another amount is left to pay without a payment. That
-// notice stands beside the one of its event, and is dropped once the fee is paid.
+// An applicant is told of a fee when it is charged, and whenever another amount or nothing is left to pay without a
+// payment. That notice stands beside the one of its event, and is dropped once the fee is paid.
 
 // feeID names the notices of the fee that an event has led to.
 func feeID(event digest.Digest) digest.Digest { return digest.Of(fmt.Appendln(nil, event, "fee")) }
@@ -26,32 +26,43 @@ func billOf(s *dossier.State, pl *dossier.Plan) dossier.Bill {
 	return pl.Bill(*s)
 }
 
-func isFeeNews(was, is dossier.Bill) bool {
-	return is.Owed() > was.Owed() || is.Owed() > 0 && is.Total() != was.Total()
+func feeNews(was, is dossier.Bill) mail.News {
+	switch {
+	case is.Owed() > was.Owed(), is.Owed() > 0 && is.Total() != was.Total():
+		return mail.FeeDue
+	case was.Owed() > 0 && is.Owed() == 0 && is.Total() < was.Total() && !is.Over:
+		return mail.FeeWaived
+	}
+	return mail.None
 }
 
 // feeNotices tell of a fee that an event has led to.
 func (nt *Notifier) feeNotices(before, next *dossier.State, pl *dossier.Plan, at int64) []store.Notice {
 	isOnSlip := wasAtCounter(next) && at == next.AcceptedAt()
-	if isOnSlip || !isFeeNews(billOf(before, pl), billOf(next, pl)) {
+	news := feeNews(billOf(before, pl), billOf(next, pl))
+	isAtAcceptance := at == next.AcceptedAt() // nothing was demanded before
+	if isOnSlip || news == mail.None || news == mail.FeeWaived && isAtAcceptance {
 		return nil
 	}
-	return nt.noticesOf(*next, feeID(next.Head), at, mail.FeeDue)
+	return nt.noticesOf(*next, feeID(next.Head), at, news)
 }
 
 // feeOvertaken tells whether the fee of a notice is paid or has changed, or another office answers for it.
-func feeOvertaken(chain []dossier.Signed, pl dossier.Plan, id digest.Digest) bool {
+func feeOvertaken(chain []dossier.Signed, pl dossier.Plan, id digest.Digest, news mail.News) bool {
 	var s dossier.State
 	past := false
 	for _, e := range chain {
 		next, err := dossier.Apply(s, e)
-		if err != nil || past && (e.Event.Kind == action.HandedOver || isFeeNews(billOf(&s, &pl), billOf(&next, &pl))) {
+		if err != nil {
+			return true
+		}
+		if past && (e.Event.Kind == action.HandedOver || feeNews(billOf(&s, &pl), billOf(&next, &pl)) != mail.None) {
 			return true
 		}
 		s = next
 		past = past || feeID(e.ID()) == id
 	}
-	return !past || billOf(&s, &pl).Owed() == 0 || s.Outcome == dossier.Rejected
+	return !past || news == mail.FeeDue && billOf(&s, &pl).Owed() == 0
 }
 
 // isToldWithFee tells whether the e-mail about a fee says all that this one about the acceptance would.

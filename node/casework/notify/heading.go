@@ -46,7 +46,7 @@ func (nt *Notifier) addHeading(msg *mail.Notice, root *dossier.State) error {
 	if msg.News == mail.Ready || msg.News == mail.PartReady { // the fee comes first: an SMS may be cut short
 		msg.Pickup = strings.TrimSpace(unpaid.OfSheet(&s).ShortWords(msg.Lang) + " " + msg.Pickup)
 	}
-	if facts.Owed == 0 {
+	if facts.Owed == 0 || msg.News == mail.DutySet { // a fee would be taken for the tax
 		return nil
 	}
 

@@ -242,8 +242,8 @@ func (nt *Notifier) written(
 // office answers to him now.
 func overtaken(chain []dossier.Signed, pl dossier.Plan, n store.Notice) bool {
 	event := eventOf(n)
-	if mail.News(n.News) == mail.FeeDue {
-		return feeOvertaken(chain, pl, event)
+	if news := mail.News(n.News); news == mail.FeeDue || news == mail.FeeWaived {
+		return feeOvertaken(chain, pl, event, news)
 	}
 
 	var s dossier.State

@@ -24,6 +24,9 @@ func (v Dossier) OnPaper() bool {
 	return slices.ContainsFunc(v.Results, func(f overview.File) bool { return f.OnPaper() && f.Amended.IsZero() })
 }
 
+// HadPaper tells whether the original of any result, valid or not, is a sheet that is signed by hand.
+func (v Dossier) HadPaper() bool { return slices.ContainsFunc(v.Results, overview.File.OnPaper) }
+
 // deliverPaper rules out the electronic delivery of an original on paper.
 func (v *Dossier) deliverPaper() {
 	unscanned := v.Summary().Phase == status.Ready && v.Outcome == dossier.Approved && len(v.Results) == 0

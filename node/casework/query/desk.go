@@ -182,6 +182,7 @@ func (dk *Desk) addRoot(v *Dossier, d ledger.Tree, row store.Row, actor director
 	dk.stepAtHand(v, d.Root, d.Plan)
 	dk.addLiaison(v, actor, d.Root, d.Plan)
 	v.Letters = letter.All(d.Chain, d.Kids)
+	v.OriginalsAt = dossier.OriginalsAt(&d.Root)
 	v.Freshness = Freshness{AsOf: changed(row, dk.Now()), Source: FromCopy}
 	if row.Root == string(dk.Code) {
 		v.Freshness = ownAt(dk.Now())

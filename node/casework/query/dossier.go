@@ -49,19 +49,20 @@ type Dossier struct {
 	Remarks    []string         // on it
 
 	// For the desk alone.
-	Allowed  []dossier.Action
-	Next     *overview.Step // the step at hand, nil if none
-	Forward  overview.Ref   // where the step at hand is done, if elsewhere
-	Sending  []Sending      // what has not been acknowledged
-	Children []Child
-	Letters  []letter.Letter
-	Entries  []Entry           // in ministries' registers
-	Given    []overview.File   // the results of this very chain
-	Undoable string            // the id of the step that would be taken back
-	Forks    int               // events that contradict the chain: evidence, to be shown
-	Wished   []dossier.Want    // what an asked office misses, until the applicant is asked
-	SentBack bool              // of a child: it ended because something is missing
-	Told     []notify.ToldView // what the applicant was told from here, the newest first
+	Allowed     []dossier.Action
+	Next        *overview.Step // the step at hand, nil if none
+	Forward     overview.Ref   // where the step at hand is done, if elsewhere
+	Sending     []Sending      // what has not been acknowledged
+	Children    []Child
+	Letters     []letter.Letter
+	OriginalsAt string            // see [dossier.OriginalsAt]
+	Entries     []Entry           // in ministries' registers
+	Given       []overview.File   // the results of this very chain
+	Undoable    string            // the id of the step that would be taken back
+	Forks       int               // events that contradict the chain: evidence, to be shown
+	Wished      []dossier.Want    // what an asked office misses, until the applicant is asked
+	SentBack    bool              // of a child: it ended because something is missing
+	Told        []notify.ToldView // what the applicant was told from here, the newest first
 	// Repeatable are the steps from which it could be reopened.
 	Repeatable []directory.Step
 	// EndedAt is the office that has closed since and whose ended dossier this one keeps; zero for none.

@@ -149,7 +149,11 @@ func (rd *reading) listed(r *store.Row) bool {
 // roleInTurn says who must act on a row that stands among those which wait for their applicants: the desk once the
 // last day for a reply has passed, and a signatory where no result is signed or none holds. It is "" for other rows.
 func roleInTurn(r *store.Row, now time.Time) directory.Role {
-	if b := ledger.Bucket(r.Bucket); b != ledger.BucketAsked && b != ledger.BucketReturn {
+	switch ledger.Bucket(r.Bucket) {
+	case ledger.BucketUnsigned:
+		return directory.Signatory
+	case ledger.BucketAsked, ledger.BucketReturn:
+	default:
 		return ""
 	}
 

@@ -202,6 +202,7 @@ func (pt *Portal) OwnSheet(row store.Row) (overview.Overview, error) {
 			s.Bill = new(unpaid.WithForked(pt.Store, row.Chain, *s.Bill))
 		}
 		hideUnsigned(&s, d)
+		hideUntold(&s, d)
 		slip.HideFormerPerson(&s)
 		pt.hideUnpaid(&s, d, row)
 		pt.hideUnchecked(&s, d)

@@ -16,7 +16,9 @@ import (
 
 // Today is the desk's first page.
 type Today struct {
-	Groups   []Group
+	Groups []Group
+	// InTurn wait for the reader although no step is at hand: for a pen, another result, or the end of a wait.
+	InTurn   Group
 	Tally    Tally
 	News     []Line // the newest few
 	Parcels  int    // that wait or were refused
@@ -48,11 +50,21 @@ func (ls *Lists) Today(ctx context.Context, actor directory.Account) (Today, err
 		in := slices.DeleteFunc(slices.Clone(rows), func(r *store.Row) bool { return r.Bucket != string(b) })
 		v.Groups = append(v.Groups, Group{b, len(in), rd.tally(in, nil).Overdue, rd.firstLines(in, soonestFirst)})
 	}
+	if v.InTurn, err = rd.inTurn(); err != nil {
+		return v, err
+	}
 	if v.Parcels, v.Alarming, err = ls.Sendings.outboxSum(); err != nil {
 		return v, err
 	}
 	v.Untold, err = ls.Untold(actor)
 	return v, err
+}
+
+func (rd *reading) inTurn() (Group, error) {
+	rd.narrow(Filter{ToDo: true})
+	rows, err := rd.Ledger.InProgress()
+	rows = slices.DeleteFunc(rows, func(r *store.Row) bool { return roleInTurn(r, rd.now) == "" || !rd.listed(r) })
+	return Group{Count: len(rows), Lines: rd.firstLines(rows, soonestFirst)}, err
 }
 
 // Tally is how long the lists of work in progress are.

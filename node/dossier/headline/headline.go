@@ -114,7 +114,7 @@ func Of(f Facts, now time.Time) Headline {
 		return Headline{Kind: NotGranted, Tone: i18n.Bad, Key: "headline.not_granted"}
 	case s.Post != "" && s.Post != status.InThePost:
 		return ofPhase(Undelivered, s)
-	case f.Owed > 0 && !mayBeRejected:
+	case f.Owed > 0 && !mayBeRejected && !s.AwaitsDuty():
 		return Headline{Kind: Pay, Tone: i18n.Wait, Key: "headline.pay", Amount: f.Owed}
 	case phase.HasResult():
 		return ofResult(f, s)
@@ -154,7 +154,7 @@ func ofResult(f Facts, s status.Summary) Headline {
 // ofProgress does not tell which office has the dossier: the applicant has one door.
 func ofProgress(s status.Summary, now time.Time) Headline {
 	switch {
-	case s.Turn == status.Applicant:
+	case s.AwaitsDuty():
 		return Headline{Kind: PayDuty, Tone: i18n.Wait, Key: "headline.pay_duty"}
 	case s.Overdue(now):
 		return Headline{Kind: Late, Tone: i18n.Bad, Key: "headline.late", Day: s.DueTime()}

@@ -155,6 +155,9 @@ func (s Summary) worded() row {
 	if s.Unsigned && !overtaken {
 		return Unsigned.row()
 	}
+	if s.AwaitsDuty() {
+		return row{words: said("state.duty", "wait")}
+	}
 	if words, followed := postWords[s.Post]; followed {
 		return row{words: words}
 	}

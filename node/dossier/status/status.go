@@ -96,6 +96,9 @@ func (s Summary) At(now time.Time) Summary {
 	return s
 }
 
+// AwaitsDuty tells whether the tax office has given its notice, and the applicant has yet to pay.
+func (s Summary) AwaitsDuty() bool { return s.Phase.InProgress() && s.Turn == Applicant }
+
 // Overdue tells whether the clock runs, and the date that was last promised has passed.
 func (s Summary) Overdue(now time.Time) bool { return s.Clock == Running && s.passed(now) }
 

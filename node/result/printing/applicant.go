@@ -67,7 +67,7 @@ func (p *Printer) printOwn(ctx context.Context, root digest.Digest, w letter.Whi
 	if err != nil {
 		return File{}, err
 	}
-	if d.toFormer {
+	if d.toFormer || w.Kind == letter.Reject && p.Portal.RefuseUntold(root) != nil {
 		return File{}, noSuchSheet()
 	}
 	return printDraft(ctx, p, d.forPortal(), paper)

@@ -125,7 +125,7 @@ func (p *Printer) moveOf(t ledger.Tree, e dossier.Event, f dossier.Facts) (m mov
 		m.taker = p.officeName(t.Root.Office, at)
 	case action.StepUndone, action.DecisionUndone:
 		m.remark = f.Note
-	case action.Reopened, action.Extended, action.Interrupted, action.CaseCorrected:
+	case action.Reopened, action.Extended, action.Interrupted, action.Postponed, action.CaseCorrected:
 		m.remark, m.taker = brief(env.Millis(f.Due*1000)), applicant
 		return m, by, f.By == "" // else the office in charge has apologised, on its own chain
 	case action.Apologised:

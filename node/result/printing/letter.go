@@ -182,6 +182,7 @@ func letterAsOf(p *Printer, t ledger.Tree, l letter.Letter, then dossier.State) 
 	case letter.Extend:
 		v["due"] = printtemplate.Moment(l.Due)
 	case letter.Stop, letter.Withdraw, letter.Discontinue:
+		v["originals_at"] = dossier.OriginalsAt(&then)
 		err = addStop(v, t.Chain[l.Length-1].Event)
 	case letter.Paid, letter.Refunded:
 		addPayment(&d, l, t.Chain)

@@ -34,6 +34,7 @@ type Printer struct {
 	}
 	Portal interface {
 		OfficeOf(ctx context.Context, code string) (directory.OfficeCode, error)
+		RefuseUntold(root digest.Digest) error
 		OwnRow(op string, c env.Citizen, code string) (store.Row, error)
 		WhereIs(context.Context, env.Citizen, string, store.Row, bool) (string, directory.Track, bool, error)
 	}

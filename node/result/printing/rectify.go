@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"time"
 
 	"motcua/directory"
 	"motcua/node/base/i18n"
 	"motcua/node/casework/correction"
 	"motcua/node/document/layout"
 	"motcua/node/dossier"
+	"motcua/node/dossier/action"
 	"motcua/node/dossier/letter"
 	"motcua/node/store/ledger"
 )
@@ -23,6 +25,8 @@ func correctedLetter(p *Printer, t ledger.Tree, all []letter.Letter, l letter.Le
 	if err != nil || !ok {
 		return draft{}, noSuchSheet()
 	}
+	due := dueAfterReply(t.Chain[l.Length:], l.At)
+	then.Due = cmp.Or(due, then.Due)
 	d, err := letterAsOf(p, t, first, then)
 	if err != nil {
 		return d, err
@@ -30,6 +34,9 @@ func correctedLetter(p *Printer, t ledger.Tree, all []letter.Letter, l letter.Le
 	vi := i18n.VI
 	by := cmp.Or(dossier.FactsOf(t.Chain[l.Length-1].Event).By, l.Officer)
 	d.name = then.Chain.String() + "/" + string(l.Kind) + "/" + l.Event.String()
+	if due != 0 { // release 0.7 may have kept this slip with the date before
+		d.name += "/replied"
+	}
 	d.values["year"], d.values["explanation"] = strconv.Itoa(first.At.In(directory.Zone).Year()), ""
 	d.office, d.at = l.Office, l.At
 	d.edition = vi.T("rectify.edition", l.N)
@@ -72,4 +79,18 @@ func correctedName(s dossier.State) string {
 		return ""
 	}
 	return "/corrected/" + strconv.Itoa(len(s.Corrections))
+}
+
+// dueAfterReply is the due date that a reply has given at the moment of a correction, 0 for none. The correction that
+// lists what was brought is recorded first.
+func dueAfterReply(later []dossier.Signed, at time.Time) int64 {
+	for _, e := range later {
+		if e.Event.At > at.Add(time.Second).UnixMilli() { // each event of a commit is a little later
+			break
+		}
+		if e.Event.Kind == action.Supplemented {
+			return dossier.FactsOf(e.Event).Due
+		}
+	}
+	return 0
 }

@@ -46,6 +46,7 @@ type Prover struct {
 		SeesChain(op string, a directory.Account, chain digest.Digest) error
 	}
 	Portal interface {
+		RefuseUntold(root digest.Digest) error
 		OwnRow(op string, c env.Citizen, code string) (store.Row, error)
 		WhereIs(context.Context, env.Citizen, string, store.Row, bool) (string, directory.Track, bool, error)
 	}
@@ -163,6 +164,9 @@ func (pv *Prover) ProofOf(ctx context.Context, root, result digest.Digest) (peer
 	})
 	if err == nil && result.IsZero() && dossier.OwnFrom(s.Corrections) > 0 {
 		return peer.File{}, nil, directory.Errorf("evidence", directory.NotFound, "it names another person; ask the office")
+	}
+	if err := pv.Portal.RefuseUntold(root); err != nil && result.IsZero() {
+		return peer.File{}, nil, err
 	}
 	return pv.file(ctx, root, result) // it reports an unreadable chain
 }

@@ -32,7 +32,7 @@ const (
 	BucketEnded Bucket = "ended"
 	BucketNone  Bucket = "" // in no list
 	// the chain has ended, and a certification or result is still to be signed; only among all that is open
-	bucketUnsigned Bucket = "unsigned"
+	BucketUnsigned Bucket = "unsigned"
 )
 
 // Buckets lists the desk's lists in the order of the day.
@@ -74,7 +74,7 @@ func (b Bucket) HasDue() bool { return b == BucketArrived || b == BucketWork || 
 func ClockRuns(r *store.Row) bool {
 	b := Bucket(r.Bucket)
 	if b != BucketReturn {
-		return b.HasDue() || b == bucketUnsigned
+		return b.HasDue() || b == BucketUnsigned
 	}
 	summary := RowSummary(r)
 	return summary.Phase.StepsDone() && summary.Clock != status.Over
@@ -87,7 +87,7 @@ func Late(r *store.Row, at time.Time) bool {
 
 // InProgress returns the open rows, those of the desk's lists and the unsigned, as [store.Store.LiveRows] does.
 func (l *Ledger) InProgress() ([]*store.Row, error) {
-	names := []string{string(bucketUnsigned)}
+	names := []string{string(BucketUnsigned)}
 	for _, b := range Buckets() {
 		names = append(names, string(b))
 	}

@@ -155,9 +155,9 @@ func (l *Ledger) rootListing(
 	}
 	l.putFigure(&out, before.Figure, l.measure(&d, before.Figure))
 
-	waitsForSigner := s.Ended() && isUnsettled(out.Figure) && (!l.HasClosed() || before.Bucket == string(bucketUnsigned))
+	waitsForSigner := s.Ended() && isUnsettled(out.Figure) && (!l.HasClosed() || before.Bucket == string(BucketUnsigned))
 	if waitsForSigner && l.AnswersFor(out.Row) && out.Bucket == "" {
-		out.Bucket = string(bucketUnsigned)
+		out.Bucket = string(BucketUnsigned)
 	}
 	if out.Kind == store.RowSubmission && err == nil {
 		out.submission = &chain[0]

@@ -74,6 +74,8 @@ func moveWords(l i18n.Lang, m overview.Move) string {
 	switch {
 	case m.Outage:
 		return l.T("due.interrupted", day, was, due, m.Reason)
+	case m.Holiday:
+		return l.T("due.postponed", day, was, due, m.Reason)
 	case m.Case:
 		return l.T("due.case", day, was, due, m.Reason)
 	case m.Reopened:

@@ -64,7 +64,7 @@ func StepsOf(c *site.Request, v query.Dossier) []ui.Step {
 		if s.State == overview.StepSkipped {
 			continue
 		}
-		if awaitsEarlierStep(v, i) {
+		if awaitsEarlierStep(v, i) || s.State == overview.StepCurrent && awaitsPenBefore(v, s) {
 			s.State = overview.StepAhead
 		}
 		out = append(out, StepOf(c, v, s))
@@ -90,6 +90,24 @@ func awaitsEarlierStep(v query.Dossier, i int) bool {
 		return e.Kind == action.Requested && e.StepID == s.Step.ID
 	})
 	return !ownRequest && (before == overview.StepSent || before == overview.StepCurrent)
+}
+
+// awaitsPenBefore tells whether a step is the return of a result that nobody has signed yet.
+func awaitsPenBefore(v query.Dossier, s overview.Step) bool {
+	return s.Step.Kind == directory.StepReturn && v.Summary().Phase == status.Unsigned
+}
+
+// openAgain says why a step that an event has done is not over, "" if it is.
+func openAgain(l i18n.Lang, v query.Dossier, s overview.Step) string {
+	awaitsPen := func(f overview.File) bool { return f.AwaitsSignature() && (f.Step == "" || f.Step == s.Step.ID) }
+	summary := v.Summary()
+	switch {
+	case s.Step.Kind == directory.StepDecide && slices.ContainsFunc(v.Results, awaitsPen):
+		return l.T("by_hand.row")
+	case s.Step.Kind == directory.StepReturn && summary.Post != "":
+		return l.T(summary.Words().Label)
+	}
+	return ""
 }
 
 // admissionByState derives the first step from the code and the status, where the history lacks it.
@@ -159,6 +177,10 @@ func StepOf(c *site.Request, v query.Dossier, s overview.Step) ui.Step {
 		if out.Label == label.Outcome(c.Lang, dossier.Rejected) {
 			out.State = ui.StepBad
 		}
+		if why := openAgain(c.Lang, v, s); why != "" {
+			out.State = ui.StepNow
+			out.Label = why
+		}
 	case overview.StepCurrent:
 		out.State = ui.StepNow
 		if awaitsSending(v, s) {
@@ -173,6 +195,9 @@ func StepOf(c *site.Request, v query.Dossier, s overview.Step) ui.Step {
 		if s.Body != "" {
 			out.Label, out.Due = c.Lang.T("liaison.waits"), s.Due.Time()
 		}
+	}
+	if out.State == ui.StepNow && v.Summary().AwaitsDuty() {
+		out.Label, out.Due = c.Lang.T("state.duty"), time.Time{}
 	}
 
 	out.Where = cmp.Or(s.Body, out.Where)

@@ -26,8 +26,7 @@ import (
 const (
 	inForms = "Persons who are only named inside a form, a document or the text read from its scan, " +
 		"such as a child or a spouse, are not listed."
-	onScreen = "A list on the screen and the page of a complaint are not in the access log. " +
-		"Names may have been read there."
+	onScreen = "A list on the screen is not in the access log. Names may have been read there."
 	oldRoles = "This node knows the account's roles as they are today. If one was taken or narrowed since, " +
 		"see motcua account history and ask again with --any-field."
 	atDesk = "A desk officer can look up any account by its identity number, " +

@@ -25,6 +25,7 @@ import (
 
 // complaintPages take feedback and complaints from anybody, and let those who lead an office answer.
 type complaintPages struct {
+	looks    *ledger.Looks
 	codes    *account.CodePages
 	quota    *quota.Quota
 	made     *site.Downloads

@@ -8,6 +8,7 @@ import (
 	"motcua/node/oversight/complaint"
 	"motcua/node/store"
 	"motcua/node/store/env"
+	"motcua/node/store/ledger"
 	"motcua/node/web/present"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
@@ -109,8 +110,17 @@ func caseList(c *site.Request, title, below string, all []complaint.Case) (*ui.T
 	return list, pages
 }
 
-func (h *complaintPages) atDesk(c *site.Request, a directory.Account) error {
+// open returns the case of the address, and records the access.
+func (h *complaintPages) open(c *site.Request, a directory.Account) (complaint.Case, error) {
 	k, err := h.register.AtDesk(a, c.R.PathValue("case"))
+	if err != nil {
+		return k, err
+	}
+	return k, h.looks.Record(c.R.Context(), k.ID(), a, h.looks.AtDesk(ledger.LookWork))
+}
+
+func (h *complaintPages) atDesk(c *site.Request, a directory.Account) error {
+	k, err := h.open(c, a)
 	if err != nil {
 		return err
 	}
@@ -136,7 +146,7 @@ func (h *complaintPages) atDesk(c *site.Request, a directory.Account) error {
 }
 
 func (h *complaintPages) do(c *site.Request, a directory.Account) error {
-	k, err := h.register.AtDesk(a, c.R.PathValue("case"))
+	k, err := h.open(c, a)
 	if err != nil {
 		return err
 	}

@@ -45,7 +45,10 @@ func lastLetter(c *site.Request, k complaint.Case) ui.Row {
 	return ui.Row{}
 }
 
-// addNeeds adds the cases about which the office has asked their sender for more.
+// newsDays is for how long an answer is announced.
+const newsDays = 30
+
+// addNeeds adds the cases that the office has just answered, or about which it has asked their sender for more.
 func (h *complaintPages) addNeeds(c *site.Request, s portal.NeedsSlot) error {
 	if s.Mandated {
 		return nil
@@ -53,6 +56,12 @@ func (h *complaintPages) addNeeds(c *site.Request, s portal.NeedsSlot) error {
 
 	mine, err := h.register.Mine(s.Who.ID)
 	for _, k := range mine {
+		if end := k.End(); end.Act != complaint.Withdraw && end.At > c.Now().AddDate(0, 0, -newsDays).UnixMilli() {
+			*s.Needs = append(*s.Needs, portal.Need{
+				Text: c.Lang.T("told.complaint.means"), About: caseKind(c.Lang, k.Kind), Detail: officeName(c, k.Holder()),
+				Page: c.Base() + complaintsPath + "/" + k.Code, Button: c.Lang.T("complaint.read_answer"),
+			})
+		}
 		if k.Takes(complaint.Add) && k.Last(complaint.AskMore, complaint.Add).Act == complaint.AskMore {
 			add := caseButton(c, complaintsPath, k, complaint.Add)
 			*s.Needs = append(*s.Needs, portal.Need{

@@ -2,14 +2,19 @@
 package complaint
 
 import (
+	"cmp"
 	"motcua/directory"
+	"motcua/node/dossier/action"
+	"motcua/node/dossier/overview"
 	"motcua/node/oversight/complaint"
+	"motcua/node/store/env"
 	"motcua/node/web/pages/account"
 	"motcua/node/web/pages/desk"
 	"motcua/node/web/pages/oversight"
 	"motcua/node/web/pages/portal"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
+	"slices"
 )
 
 // Mount mounts complaints and feedback, at the portal and at the desk.
@@ -18,7 +23,8 @@ func Mount(
 ) {
 	o := h.Office
 	p := &complaintPages{
-		quota: o.Quota, made: h.Downloads, auth: h.Auth, ledger: &o.Ledger, limiter: h.Limiter,
+		quota: o.Quota, made: h.Downloads, auth: h.Auth, ledger: &o.Ledger, looks: &o.Looks,
+		limiter:  h.Limiter,
 		register: &o.Complaints, raised: leaders.Raised, codes: accounts.Codes,
 	}
 	h.Portal("GET POST "+complaintsPath, p.home)
@@ -38,7 +44,7 @@ func Mount(
 		Group: site.MenuLead, Rank: 50, Label: "complaint.title", Path: deskComplaintsPath, Icon: "message",
 		About: "about.complaint", For: o.Rights.Leads, Count: h.Menu.Attend(100, p.counts),
 	})
-	offerComplaining(atPortal.Slots)
+	offerComplaining(atPortal.Slots, o.Catalogue)
 	atPortal.Slots.Wallet.Add(p.fillWallet)
 	atPortal.Slots.Needs.Add(p.addNeeds)
 	atDesk.Slots.Search.Add(p.findByCode)
@@ -60,17 +66,19 @@ func (p *complaintPages) findByCode(c *site.Request, s desk.SearchSlot) error {
 }
 
 // offerComplaining leads from a dossier to a complaint about it, and from the code of a complaint to its page.
-func offerComplaining(slots *portal.Slots) {
+func offerComplaining(slots *portal.Slots, procedures env.Catalogue) {
 	slots.Confirmation.Add(func(c *site.Request, s portal.ConfirmationSlot) error {
 		s.Page.Complain = complainURL(c, s.Receipt.Alias, s.Receipt.Office.Code)
 		return nil
 	})
 	slots.Dossier.Add(func(c *site.Request, s portal.DossierSlot) error {
-		s.Page.Complain = complainURL(c, s.Page.Code, s.Dossier.Office.Code)
+		s.Page.Complain = complainURL(c, s.Page.Code, deciderOf(&s.Dossier.Overview))
 		return nil
 	})
 	slots.Tracked.Add(func(c *site.Request, s portal.TrackedSlot) error {
-		s.Page.Complain = complainURL(c, s.Code, s.Track.Office.Code)
+		p, _ := procedures.Procedure(s.Track.ProcCode, s.Track.ProcVersion) // a track names nobody who has decided
+		_, inCharge := c.Routes.Heirs().InCharge(p)
+		s.Page.Complain = complainURL(c, s.Code, cmp.Or(inCharge, s.Track.Office.Code))
 		return nil
 	})
 	slots.OtherCode.Add(func(_ *site.Request, s *portal.OtherCode) error {
@@ -79,4 +87,17 @@ func offerComplaining(slots *portal.Slots) {
 		}
 		return nil
 	})
+}
+
+// deciderOf is the office that has decided a dossier, or else the one that is in charge of it.
+func deciderOf(s *overview.Overview) directory.OfficeCode {
+	for _, e := range slices.Backward(s.History) {
+		if e.Kind == action.Decided || e.Kind == action.Refused {
+			return e.Office.Code
+		}
+	}
+	if s.Code == "" { // only the receiving office has had it
+		return s.Office.Code
+	}
+	return cmp.Or(directory.OfficeCode(s.ForAnother()), s.Office.Code)
 }

@@ -203,3 +203,8 @@ type Parcel struct {
 
 func (Outbox) PageFile() string             { return "outbox" }
 func (Outbox) PageTitle(l i18n.Lang) string { return l.T("outbox.title") }
+
+// Queues are those of the page's filters in which something is known to wait.
+func (Today) Queues(filters []ui.View) []ui.View {
+	return slices.DeleteFunc(slices.Clone(filters), func(v ui.View) bool { return v.N <= 0 })
+}

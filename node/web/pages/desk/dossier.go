@@ -56,6 +56,9 @@ func DossierBar(c *site.Request, v query.Dossier) ui.Bar {
 		}
 	}
 
+	if summary.Phase == status.Ready && v.Outcome == dossier.Rejected {
+		b.Tag = site.Tag(c.Lang, "headline.not_granted", i18n.Bad)
+	}
 	if summary.Phase.Asked() || v.Duty.From != 0 {
 		b.Due = time.Time{} // the clock stands
 	}

@@ -49,7 +49,13 @@ func (h *listPages) worklists(c *site.Request, a directory.Account, v query.Toda
 		return slices.Index([]bool{work && urgent, work || g.Bucket == "", g.Bucket == ledger.BucketReturn, true}, true)
 	}
 	sorting.SortStableFunc(groups, func(a, b query.Group) int { return rank(a) - rank(b) })
-	var shown []query.Line
+	shown := slices.Clone(v.InTurn.Lines)
+	if len(shown) > 0 {
+		out = append(out, Worklist{
+			Title: c.Lang.T("work.in_turn"), Table: NewWorkTable(c.Lang, rowsToProceed(c, shown)),
+			More: ui.Link{URL: ownList("todo").url(c), Label: c.Lang.T("list.mine")},
+		})
+	}
 	for _, g := range groups {
 		lines := slices.DeleteFunc(g.Lines, func(l query.Line) bool { return lineIndex(shown, l.Chain) >= 0 })
 		if shown = append(shown, lines...); len(lines) == 0 {

@@ -35,6 +35,7 @@ type Onward struct {
 	Back                     string // the page of the list that led here, "" for its first
 	Correct, Calendar, Again bool
 	Failed                   bool // it ended without what was applied for
+	Withdrawn                bool // by its applicant
 }
 
 // GuestDetails asks who files without an account. The browser may be shared, so it is to suggest nobody's number.

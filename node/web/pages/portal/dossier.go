@@ -10,6 +10,7 @@ import (
 	"motcua/node/base/i18n"
 	"motcua/node/casework/query"
 	"motcua/node/dossier"
+	"motcua/node/dossier/action"
 	"motcua/node/dossier/headline"
 	"motcua/node/dossier/letter"
 	"motcua/node/dossier/overview"
@@ -106,7 +107,8 @@ func (h *myPages) dossierPage(c *site.Request, who env.Citizen, v query.Dossier)
 		out.InPerson = c.In(v.Terms.Delivery.Visit())
 	}
 	wasFound := v.Status != "" && len(v.Steps)+len(v.Papers) > 0 // more than where it is
-	if wasFound && dossier.OwnFrom(v.Corrections) == 0 {
+	isUntold := v.Decided != 0 && v.Outcome == 0                 // its signed events would tell
+	if wasFound && !isUntold && dossier.OwnFrom(v.Corrections) == 0 {
 		out.Evidence = DossierURL(c, v) + "/evidence"
 	}
 	if v.Withdrawable() && who.May(directory.MaySend) == nil {
@@ -134,6 +136,8 @@ func (h *myPages) fillCard(c *site.Request, v query.Dossier, out *Dossier) {
 	}
 
 	switch out.kind {
+	case headline.Send:
+		out.Desk = c.Lookup.Contacts(c, v.Office)
 	case headline.Replied:
 		showAsReplied(c, v, out)
 	case headline.Pay:
@@ -141,8 +145,13 @@ func (h *myPages) fillCard(c *site.Request, v query.Dossier, out *Dossier) {
 		if !summary.Phase.Ended() { // its words say to wait, or to fetch the result
 			out.Standing.Means, out.Standing.Do = "", ""
 		}
+	case headline.InProgress, headline.Late:
+		if hasJustReplied(v) {
+			out.Standing.Means = c.Lang.T("told.completed.means")
+		}
 	case headline.PayDuty:
 		out.Standing.Means = ""
+		out.Desk = c.Lookup.Contacts(c, v.Office)
 	case headline.Undelivered:
 		out.Desk = c.Lookup.Contacts(c, v.Office)
 	case headline.Granted, headline.PartlyGranted, headline.Result:
@@ -155,6 +164,9 @@ func (h *myPages) fillCard(c *site.Request, v query.Dossier, out *Dossier) {
 			out.Standing.Means, out.Standing.Do = "", ""
 		}
 	case headline.NotGranted:
+		if v.Bill != nil && v.Bill.Owed() > 0 || summary.Phase == status.Ready && v.OnPaper() {
+			out.Desk = c.Lookup.Contacts(c, v.Office)
+		}
 		if summary.Post == "" {
 			out.Standing.Label, out.Standing.Means, out.Standing.Do = "", "", ""
 		}
@@ -172,12 +184,27 @@ func (h *myPages) fillCard(c *site.Request, v query.Dossier, out *Dossier) {
 	if out.Onward.Failed || out.kind == headline.PartlyGranted {
 		out.Reason = present.EndReason(c.Lang, v)
 	}
+	out.Onward.Withdrawn = v.Cause == dossier.Withdrawn
+	if out.Onward.Withdrawn {
+		out.Headline.Label = c.Lang.T("headline.withdrawn")
+		out.Standing.Label = out.Headline.Label
+	}
 	if summary.Phase.Failed() && out.Reason != "" { // it says more
 		out.Standing.Means = ""
 	}
 	if out.Onward.Failed && len(out.Results) == 0 {
 		out.Notice = lastNotice(out.Prints)
 	}
+}
+
+// hasJustReplied tells whether no step was done since the office has recorded the applicant's reply.
+func hasJustReplied(v query.Dossier) bool {
+	for _, e := range slices.Backward(v.History) {
+		if e.Kind == action.Supplemented || e.StepID != "" {
+			return e.Kind == action.Supplemented
+		}
+	}
+	return false
 }
 
 // downloadOf leads to the first result that holds and grants something. The print of a paper original is none.

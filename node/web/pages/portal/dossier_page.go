@@ -206,8 +206,10 @@ func (p Dossier) DueDay() ui.Due {
 // HeadedByFee tells whether the heading asks for the fee.
 func (p Dossier) HeadedByFee() bool { return p.kind == headline.Pay }
 
-// AsksFee tells whether the card says how to pay. The fee of a failed dossier is among its receipts.
-func (p Dossier) AsksFee() bool { return p.Bill != nil && p.Bill.Owed > 0 && !p.Onward.Failed }
+// AsksFee tells whether the card says how to pay. A rejection leaves the fee owed; a stop does not.
+func (p Dossier) AsksFee() bool {
+	return p.Bill != nil && p.Bill.Owed > 0 && (!p.Onward.Failed || p.kind == headline.NotGranted)
+}
 
 // OffersAgain tells whether the card's button files the dossier again.
 func (p Dossier) OffersAgain() bool { return p.Onward.Again && p.Onward.Failed }

@@ -205,7 +205,7 @@ func applicantsSteps(c *site.Request, v query.Dossier) []ui.Step {
 		}
 		if s.State == ui.StepNow && v.Summary().Phase.Asked() {
 			steps[i].Label = c.Lang.T("step.waits")
-		} else if s.State == ui.StepNow && v.Summary().Phase == status.Waiting {
+		} else if s.State == ui.StepNow && v.Summary().Phase == status.Waiting && !v.Summary().AwaitsDuty() {
 			steps[i].Label, steps[i].Due = "", time.Time{}
 		}
 	}

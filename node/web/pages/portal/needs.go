@@ -183,7 +183,9 @@ func (h *myPages) needsOf(c *site.Request, who env.Citizen, a affairs, most int)
 		return nil, err
 	}
 	for _, d := range a.drafts {
-		if !asked[d.Alias] { // else the supplement's button opens it
+		isAccepted := func(t query.Track) bool { return t.Alias == d.Alias && !t.Summary().Phase.Filed() }
+		isOvertaken := d.Corrects && slices.ContainsFunc(a.dossiers, isAccepted)
+		if !asked[d.Alias] && !isOvertaken { // the supplement's button opens the one, and the other cannot be sent
 			needs = append(needs, h.draftNeed(c, who, d))
 		}
 	}

@@ -225,7 +225,7 @@ func (h *trackPages) tracked(c *site.Request, t query.Track) Tracked {
 
 	standing := present.StatusWords(c, summary)
 	due := present.DueIn(c, summary)
-	if due == nil && summary.Phase == status.Waiting {
+	if due == nil && summary.Phase == status.Waiting && !summary.AwaitsDuty() {
 		due = &ui.Due{Promise: c.Lang.T("due.not_running", c.OfficeName(t.Holder))}
 		standing.Do = c.Lang.T("track.if_taxed") // a track does not tell whether there is a tax notice
 	}
@@ -292,8 +292,14 @@ func TrackedSteps(c *site.Request, t query.Track) []ui.Step {
 		steps[done].Label = c.Lang.T("step.waits")
 	case summary.Phase.InProgress():
 		done, steps[1].Where = 1, present.HolderName(c, summary, t.Holder)
+		if summary.AwaitsDuty() {
+			steps[done].Label = c.Lang.T(summary.Words().Label)
+		}
 	case summary.Phase.ToReturn():
 		done = 2
+	case summary.Phase == status.Returned && summary.Post != "":
+		done = 2
+		steps[done].Label = c.Lang.T(summary.Words().Label)
 	case summary.Phase == status.Returned:
 		done = 3
 	default:

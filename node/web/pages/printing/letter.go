@@ -119,7 +119,7 @@ func myLetterLinks(c *site.Request, code string, v query.Dossier) (out []ui.Prin
 		if dossier.OwnFrom(v.Corrections) > 0 && l.At.Before(env.Millis(v.Corrections[0].At)) {
 			continue // it was written to another person
 		}
-		if l.Kind == letter.Receipt && l.N <= lastVoid.N {
+		if l.Kind == letter.Receipt && l.N <= lastVoid.N || !l.Kind.ForApplicant() {
 			continue
 		}
 		label, _ := letterLabel(c, all, l)

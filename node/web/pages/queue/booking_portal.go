@@ -10,6 +10,7 @@ import (
 	"motcua/directory"
 	"motcua/node/account/session"
 	"motcua/node/casework/appointment"
+	"motcua/node/web/pages/portal"
 	"motcua/node/web/site"
 	"motcua/node/web/ui"
 	"motcua/replication/ratelimit"
@@ -126,4 +127,24 @@ func showAtPortal(c *booker, b *appointment.Appointment) error {
 		out.Buttons = []ui.Link{{URL: out.Back, Label: c.Lang.T("booking.book")}}
 	}
 	return c.Show(out)
+}
+
+// addNeeds lists a citizen's appointments among what waits for her.
+func (p *portalBookings) addNeeds(c *site.Request, s portal.NeedsSlot) error {
+	if s.Mandated {
+		return nil
+	}
+
+	mine, err := p.service.Ahead(c.R.Context(), s.Who.ID)
+	for _, b := range mine {
+		need := portal.Need{
+			Text: c.Lang.T("booking.yours", when(c.Lang, b.Time())), Detail: (&booker{Request: c}).contact(officeOf(&b)),
+			Page: c.Base() + bookingsPath + "/" + url.PathEscape(b.Code), Button: c.Lang.T("takings.show"),
+		}
+		if b.NeedsCall(c.Date()) {
+			need.About = (&booker{Request: c}).stateOf(&b).Label
+		}
+		*s.Needs = append(*s.Needs, need)
+	}
+	return err
 }

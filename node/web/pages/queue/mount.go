@@ -4,6 +4,7 @@ package queue
 import (
 	"motcua/directory"
 	"motcua/node/casework/appointment"
+	"motcua/node/integration/national/bridge"
 	"motcua/node/web/pages/catalogue"
 	"motcua/node/web/pages/portal"
 	"motcua/node/web/site"
@@ -49,9 +50,10 @@ func mountPortalBookings(h *site.Host, inSearch *catalogue.Feature, atPortal *po
 
 	inSearch.Slots.Procedure.Add(func(_ *site.Request, s catalogue.ProcedureSlot) error {
 		plan, err := p.service.Plan()
-		s.Page.Bookable = plan.On
+		s.Page.Bookable = plan.On || bridge.TermsAt(h.Office.Env).Bridge == h.Office.Code // which books for every office
 		return err
 	})
+	atPortal.Slots.Needs.Add(p.addNeeds)
 	atPortal.Slots.OtherCode.Add(func(_ *site.Request, s *portal.OtherCode) error {
 		if code, _, ok := appointment.ParseCode(s.Code); ok {
 			s.Path = bookingsPath + "/" + code
