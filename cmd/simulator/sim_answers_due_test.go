@@ -73,10 +73,13 @@ func (t *turn) checkDueHasReason(d *toldDossier, v chainView) {
 	}
 }
 
-func (v chainView) dueMoves() int {
-	return v.count("accepted", "supplemented", "extended", "duty_settled", "progressed", "reopened", "interrupted",
-		"case_corrected")
+// dueEvents may move a due date.
+var dueEvents = []string{
+	"accepted", "supplemented", "extended", "duty_settled", "progressed", "reopened", "interrupted",
+	"case_corrected",
 }
+
+func (v chainView) dueMoves() int { return v.count(dueEvents...) }
 
 var shownDue = regexp.MustCompile(`class="due-date"><span>[^<]*</span> <b><time datetime="([^"]{19})`)
 

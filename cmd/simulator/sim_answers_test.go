@@ -29,8 +29,9 @@ func TestTheModelSharesNoCode(t *testing.T) {
 
 // answersRecord is what the model needs beside the dossiers.
 type answersRecord struct {
-	tables  *model.Tables
-	outages []toldOutage
+	tables   *model.Tables
+	outages  []toldOutage
+	handsets handsets
 }
 
 // answersTheme holds phases, due dates and counts against the model. [turn.checkDossiers] checks dates and warnings.
@@ -42,8 +43,11 @@ func answersTheme() theme {
 			{name: "order-outage", weight: 2, do: (*turn).orderOutage},
 			{name: "await-tax-office", weight: 2, do: (*turn).awaitTaxOffice},
 			{name: "reopen-stopped", weight: 2, do: (*turn).reopenStopped},
+			{name: "refuse-unsigned", weight: 1, do: (*turn).refuseUnsigned},
+			{name: "waive-fee", weight: 1, do: (*turn).waiveFee},
 			{name: "leave-unsigned", weight: 3, do: (*turn).leaveUnsigned},
 		},
+		afterStep: (*turn).readTellers,
 		laws: []law{
 			{name: "phase, holder and punctuality are right", check: (*turn).checkPositions},
 			{name: "the month's counts are right", check: (*turn).checkEveningCounts},

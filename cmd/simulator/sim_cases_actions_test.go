@@ -103,6 +103,10 @@ func (c *casePage) fillAction(name string, f webclient.Form) {
 		typed = append(typed, "title-0", "Giấy xác nhận", "other-0", "Còn thiếu")
 	case "complete":
 		file = t.uniquePDF(oneOf(t, c.page.Root().Addresses("input", "name", "file-")...))
+		if onPaper := c.page.Root().Addresses("select", "name", "on-paper-"); t.ordinary && len(onPaper) > 0 {
+			file = nil
+			typed = append(typed, onPaper[0], "originals")
+		}
 	case "extend":
 		due := max(today(), directory.DateOf(c.chain.Due))
 		wednesday := due.AddDays(17 - int(due.Time().Weekday()))

@@ -76,6 +76,7 @@ type caseNotes struct {
 	seen       chainView    // at the last look
 	due        toldDue
 	tracked    trackedAs
+	read       tellersRead
 	outdated   map[string]string // the note of a rectification, by the id of each result that was issued before it
 	templated  bool              // its result was made from a template
 
@@ -85,6 +86,7 @@ type caseNotes struct {
 	receivedBy          post
 	inCharge            directory.OfficeCode
 	correct             bool         // it has all answers and documents, and its people have no other dossier
+	wantsAccount        bool         // she does not file as a guest
 	leftUnsigned        bool         // nobody takes up the pen after its decision
 	replaces, changedTo *toldDossier // by a change of procedure
 }

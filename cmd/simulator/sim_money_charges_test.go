@@ -65,6 +65,7 @@ func (s *simulation) orderOf(d *toldDossier, actions int) model.Order {
 		Copies:  amountIn(filing.Form.Get("copies")),
 		Pages:   amountIn(filing.Form.Get("pages")),
 	}
+	o.WantsCopies = filing.Form.Get("copies_wanted") == "true"
 	died := cmp.Or(filing.Form.Get("death.day"), filing.Form.Get("deceased_on"))
 	for _, layout := range []string{bookDay, time.DateOnly} {
 		if day, err := time.ParseInLocation(layout, died, directory.Zone); err == nil {

@@ -238,7 +238,7 @@ func (t *turn) refundFee() {
 		amount /= 2
 		f.Values.Set("amount", fmt.Sprint(amount))
 	}
-	b.send(f, nil, "payment", f.Choices.Get("payment"), "reason", "Thu nhầm").ok()
+	b.send(f, nil, "payment", f.Choices.Get("payment"), "whole", "true", "reason", "Thu nhầm").ok()
 	if f.Values.Get("amount") != "" {
 		t.lowerFee(d, amount)
 	}

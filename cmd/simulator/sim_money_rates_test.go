@@ -48,7 +48,7 @@ func (t *turn) publishRates(p *server.Publication) {
 	var unpriced []string
 	for _, q := range p.Procedures {
 		hasRate := slices.ContainsFunc(book.Rates, func(r tariff.Rate) bool { return slices.Contains(r.Procedures, q.Code) })
-		byCouncil := len(q.Fees) == 1 && q.Fees[0].ByRule && q.Code != buildingPermit
+		byCouncil := len(tariff.OwnFees(q.Fees)) == 1 && q.Fees[0].ByRule && q.Code != buildingPermit
 		if byCouncil && !hasRate {
 			unpriced = append(unpriced, q.Code)
 		}

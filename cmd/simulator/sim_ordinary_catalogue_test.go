@@ -91,8 +91,8 @@ func (t *turn) someProcedure(fits func(directory.Procedure) bool) directory.Proc
 
 func (t *turn) procedureOf(code string) directory.Procedure { return t.someProcedure(withCode(code)) }
 
-// Every applicant of an ordinary story is a woman who is old enough for any allowance.
-const applicantsNumber, applicantsBirthday = "056144", "03/02/1944"
+// Every applicant of an ordinary story is a woman who is old enough for any allowance, unless she is a mother.
+const applicantsNumber = "056144"
 
 // applicantsName is the name in the examples of the forms.
 const applicantsName = "Nguyễn Thị Hồng"
@@ -165,7 +165,7 @@ func (t *turn) personalise(d *toldDossier, f *form.Form, typed url.Values) url.V
 		typed.Set("copies", t.someCount())
 	}
 
-	older := strings.NewReplacer("056194", applicantsNumber, "03/02/1994", applicantsBirthday,
+	older := strings.NewReplacer("056194", d.applicant.Identity[:6], "03/02/1994", birthdayOf(d.applicant.Identity),
 		applicantsName, d.applicant.Name)
 	for id := range typed {
 		value := older.Replace(typed.Get(id))
@@ -176,6 +176,9 @@ func (t *turn) personalise(d *toldDossier, f *form.Form, typed url.Values) url.V
 	}
 
 	setApart(d.applicant, typed)
+	if !typed.Has("child.name") { // they are the applicant's own
+		ageParents(typed)
+	}
 
 	answers, _ := f.Decode(typed) // with the answers that one group takes from another
 	for id, number := range f.Values(answers) {
@@ -229,3 +232,15 @@ func (t *turn) inOneCommune(d *toldDossier, f *form.Form, typed url.Values) url.
 }
 
 func (t *turn) someCount() string { return oneOf(t, "1", "2", "3", "7") }
+
+// ageParents has mother and father born in 1970.
+func ageParents(typed url.Values) {
+	for _, parent := range []string{"mother", "father"} {
+		if typed.Has(parent + ".born") {
+			typed.Set(parent+".born", "03/02/1970")
+		}
+		if number := typed.Get(parent + ".paper.number"); identityNumber.MatchString(number) {
+			typed.Set(parent+".paper.number", number[:4]+"70"+number[6:])
+		}
+	}
+}

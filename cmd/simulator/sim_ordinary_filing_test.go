@@ -39,6 +39,9 @@ func applying(by channel) func(*turn) {
 func (t *turn) newApplication(p directory.Procedure) *toldDossier {
 	d := &toldDossier{applicant: t.newApplicant(), keeper: t.someCommune(), procedure: p.Code}
 	d.correct = true
+	if f, err := form.Compile(p.Form); err == nil && slices.ContainsFunc(f.Fields(), isOfParent) {
+		d.applicant.Identity = strings.Replace(d.applicant.Identity, applicantsNumber, "056194", 1)
+	}
 	d.inCharge = cmp.Or(p.Office, d.keeper)
 
 	switch {
@@ -55,7 +58,7 @@ func (t *turn) newApplication(p directory.Procedure) *toldDossier {
 // receiveAtCounter takes a dossier on paper, and records it. Pairs of names and values go before the dice.
 func (t *turn) receiveAtCounter(d *toldDossier, typed ...string) {
 	who := d.applicant
-	born := strings.ReplaceAll(applicantsBirthday, "/", "")
+	born := strings.ReplaceAll(birthdayOf(who.Identity), "/", "")
 	card := fmt.Sprintf("%s||%s|%s|Nữ|%s|14082024", who.Identity, who.Name, born, who.Address)
 	way := map[channel]string{atCounter: "counter", byPost: "post"}[d.channel]
 
@@ -210,7 +213,7 @@ func (t *turn) applyOnline(d *toldDossier) {
 // enterPortal opens an account for the applicant, or has her come as a guest.
 func (t *turn) enterPortal(d *toldDossier, portal directory.OfficeCode) *browser {
 	who := d.applicant
-	d.hasAccount = t.oneIn(2) && t.isOnline(portal) && t.nodeStatus(portal).Directory
+	d.hasAccount = (t.oneIn(2) || d.wantsAccount) && t.isOnline(portal) && t.nodeStatus(portal).Directory
 	if d.hasAccount {
 		who.Account = t.register(who.Account)
 		time.Sleep(time.Second) // for every server to hear of it
@@ -262,4 +265,8 @@ func (c *casePage) changeTo(procedure string, typed ...string) *toldDossier {
 	c.note("procedure_changed", d.filed)
 	t.lookUp(wrong)
 	return d
+}
+
+func isOfParent(q form.Field) bool {
+	return strings.HasPrefix(q.ID, "mother") || strings.HasPrefix(q.ID, "parent.")
 }

@@ -60,7 +60,7 @@ func (t *turn) takeTicket() {
 func (t *turn) administer() {
 	office := t.someCommune()
 	b := t.desk(office, head)
-	b.get("/desk/registers/phone").fill("/phone", "phone", "02583800000").ok()
+	b.get("/desk/office").fill("/desk/office", "phone", "02583800000").ok()
 	b.get("/desk/title").fill("/title", "title", "CHỦ TỊCH").ok()
 	b.get("/desk/registers/book").fill("/book", "to", i18n.VI.Day(today()))
 	b.get("/desk/tools").fill("/tools", "name", t.uniqueNote(), "addresses", "https://tool.invalid/", "for", "staff").ok()

@@ -16,6 +16,7 @@ import (
 	"motcua/directory/catalogue/khanhhoa"
 	"motcua/directory/server"
 	"motcua/node/account/session"
+	"motcua/node/mail"
 	"motcua/node/office"
 	node "motcua/node/server"
 	"motcua/node/server/handler"
@@ -116,6 +117,7 @@ func newSimulation(w *world) *simulation {
 	}
 	s.successors = map[directory.OfficeCode]directory.OfficeCode{}
 	s.handingOver = map[directory.OfficeCode]bool{}
+	s.answers.handsets.byCode = map[string][]mail.Notice{}
 	s.money.typedCharges = map[*toldDossier]charge{}
 	w.offices = []directory.OfficeCode{landDepartment, homeCommune, wardCommune, islandCommune}
 	w.configure = s.servePages
@@ -222,6 +224,9 @@ func (s *simulation) servePages(m *machine, c *node.Config) {
 		}
 		o.Signing.TrustIn(s.roots)
 		o.Webhooks.Transport = webhookReceiver{}
+		if s.ordinary {
+			defer func() { o.Notifier.Carrier = &s.answers.handsets }() // the pages send no codes
+		}
 		return handler.WithoutReading()(o, n)
 	}
 }

@@ -71,7 +71,7 @@ func (c *casePage) fillIn(action string) *filledForm {
 	case "pay":
 		typed = append(typed, "means", "1")
 	case "refund":
-		typed = append(typed, "payment", f.filled.Choices.Get("payment"))
+		typed = append(typed, "payment", f.filled.Choices.Get("payment"), "whole", "true")
 	}
 	f.filled.Fill(typed...)
 	return f

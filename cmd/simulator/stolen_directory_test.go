@@ -100,6 +100,7 @@ func (th *theft) tryOfficesReports() {
 	th.ops([]directory.OpenCount{}, "OpReportOpen")
 	th.ops([]directory.MonthFigures{{Month: 202611}}, "OpReportFigures")
 	th.ops([]directory.Sought{}, "OpReportSought")
+	th.ops(directory.OfficeContact{Phone: "1022"}, "OpSetContact")
 	th.ops(directory.Pointers{Tags: []directory.Tag{{1}}}, "OpPoint")
 	th.ops([]directory.Tag{{1}}, "OpUnpoint")
 	th.ops(directory.DepositChange{Remove: []directory.Tag{{1}}}, "OpChangeDeposits")

@@ -42,8 +42,12 @@ type Order struct {
 	Day                  time.Time // of filing, at midnight
 	Died                 time.Time // the same for a death that is registered; else zero
 	Channel              string    // "direct", "online" or "postal"
+	WantsCopies          bool      // beside the result
 	Copies, Pages, Cases int       // 0 where nobody has counted them
 }
+
+// extraCopies is the fee for copies beside a result. Only a rate or relief that names it holds for it.
+const extraCopies = "Phí cấp bản sao kèm theo"
 
 // ByOfficer stands for an amount that the tables leave to an officer.
 const ByOfficer = -1
@@ -59,6 +63,7 @@ func (t Tariffs) Prices(o Order) Prices {
 		rate := t.rateOf(fee, o)
 		switch {
 		case o.Case.rulesOut(when) || !rate.hasChannel(o):
+		case fee.Name.VI == extraCopies && (!o.WantsCopies || o.Copies == 0):
 		case o.Case.Holds(when):
 			prices[place] = rate.price(o)
 		default:
@@ -146,7 +151,8 @@ func (t Tariffs) rateOf(fee ListedFee, o Order) Rate {
 func (s Scope) holds(fee ListedFee, o Order) bool {
 	filed := o.Day.Format(time.DateOnly)
 	inForce := s.Valid.From <= filed && filed <= cmp.Or(s.Valid.To, filed)
-	named := slices.Contains(s.Procedures, o.Case.Procedure.Code) && (s.Fee == "" || s.Fee == fee.Name.VI)
+	named := slices.Contains(s.Procedures, o.Case.Procedure.Code) &&
+		(s.Fee == "" && fee.Name.VI != extraCopies || s.Fee == fee.Name.VI)
 	return inForce && named && s.hasChannel(o)
 }
 
