@@ -159,6 +159,9 @@ func (t *turn) nameOf(code string) string {
 
 // checkLetters prints the letters that are new. The last slip has the due date of its day.
 func (t *turn) checkLetters(d *toldDossier, v chainView, addresses []string) {
+	typed := t.filingOf(d).Form
+	hasParcel := t.termsOf(d).Field == "land" && typed.Get("parcel")+typed.Get("old.1.number") != ""
+
 	slip := ""
 	for _, address := range addresses {
 		if slices.Contains(d.read.letters, address) || strings.Contains(address, "paper=") {
@@ -172,7 +175,7 @@ func (t *turn) checkLetters(d *toldDossier, v chainView, addresses []string) {
 		}
 		printed := strings.Join(strings.Fields(b.printedText()), "")
 		isLetter := !strings.Contains(address, "/control") && !strings.Contains(address, "/cover")
-		if isLetter && t.termsOf(d).Field == "land" && !strings.Contains(strings.ToLower(printed), "thửa") {
+		if isLetter && hasParcel && !strings.Contains(strings.ToLower(printed), "thửa") {
 			t.fail("%s of %s names no parcel: %s", address, d.procedure, printed)
 		}
 		if strings.Contains(address, "/rectified") && strings.Contains(printed, "TRẢKẾTQUẢ") {

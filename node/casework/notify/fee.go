@@ -56,6 +56,10 @@ func feeOvertaken(chain []dossier.Signed, pl dossier.Plan, id digest.Digest, new
 		if err != nil {
 			return true
 		}
+		rejects := news == mail.FeeDue && s.Outcome != dossier.Rejected && next.Outcome == dossier.Rejected
+		if past && rejects { // its notice is not to come beside a demand
+			return true
+		}
 		if past && (e.Event.Kind == action.HandedOver || feeNews(billOf(&s, &pl), billOf(&next, &pl)) != mail.None) {
 			return true
 		}

@@ -39,7 +39,8 @@ func (nt *Notifier) addHeading(msg *mail.Notice, root *dossier.State) error {
 	if moves := overview.Moves(s.History); msg.News == mail.Extended && len(moves) > 0 {
 		msg.Reason = moves[len(moves)-1].Reason
 	}
-	if facts.Outcome == dossier.Rejected && !facts.Mixed { // a rejection is given without its fee
+	// A rejection is given without its fee.
+	if facts.Outcome == dossier.Rejected && !facts.Mixed && msg.News != mail.FeeDue {
 		return nil
 	}
 
