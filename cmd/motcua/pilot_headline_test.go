@@ -47,7 +47,8 @@ func playFourApplicants(t *testing.T, atPhone func(*plainPilot, person) user) {
 
 	mai, d := comes("Võ Thị Mai", "056190000452", true)
 	decides(d, func() { clerk.proposesRefusal("Đã đăng ký kết hôn năm 2019.") })
-	mai.readsAtOnce(d, "refused", "Không được chấp thuận", "Đã đăng ký kết hôn năm 2019.", "Đọc thông báo", "Nộp lại")
+	mai.readsAtOnce(d, "refused", "Không được chấp thuận", "Đã đăng ký kết hôn năm 2019.", "Đọc thông báo",
+		"Cần nộp phí 15.000", "Nộp lại")
 	mai.press("Nộp lại")
 	mai.sees("Đã lập bản nháp")
 

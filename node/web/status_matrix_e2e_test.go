@@ -154,7 +154,7 @@ func rowsInProgress() []phaseRow {
 		name:      "paused for a financial duty",
 		wednesday: func(d *rowDossier) { d.accept(withDuty).do("/ask_duty").recordTaxNotice() },
 		want: expected{
-			phase: "waiting", status: "waiting", turn: "applicant", holder: commune, label: "Chờ cơ quan khác",
+			phase: "waiting", status: "waiting", turn: "applicant", holder: commune, label: awaitsTax,
 		},
 		applicant: inProgress,
 		headline:  bilingual{"Cần nộp tiền theo thông báo thuế", "Pay the tax notice"},
@@ -444,3 +444,5 @@ func TestEveryReaderTellsTheSameWithoutTheBooks(t *testing.T) {
 	m.read("at the successor", island, m.dossiers, deskReaders, recordReaders, portalReaders)
 	m.read("at another portal after the merger", district, m.dossiers, portalReaders)
 }
+
+const awaitsTax = "Chờ người nộp hồ sơ nộp thuế"

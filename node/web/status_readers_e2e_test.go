@@ -164,7 +164,7 @@ func (c phaseCell) says(text string, want ...string) {
 	c.t.Helper()
 	var got []string
 	rest := text
-	for _, label := range phaseLabels() {
+	for _, label := range append(phaseLabels(), awaitsTax) {
 		if strings.Contains(rest, label) {
 			got = append(got, label)
 			rest = strings.ReplaceAll(rest, label, "")

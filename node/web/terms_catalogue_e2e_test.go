@@ -152,6 +152,16 @@ func consistent(f *form.Form, typed url.Values) url.Values {
 		typed.Set(id, older.Replace(typed.Get(id)))
 	}
 
+	if typed.Has("child.born") { // hers
+		typed.Set("child.born", "03/02/1974")
+	}
+	for _, parent := range []string{"mother", "father"} {
+		if typed.Has(parent+".born") && !typed.Has("child.born") {
+			typed.Set(parent+".born", "03/02/1920")
+			typed.Set(parent+".paper.number", strings.Replace(typed.Get(parent+".paper.number"), "144", "120", 1))
+		}
+	}
+
 	answers, _ := f.Decode(typed) // with the answers that one group takes from another
 	for id, number := range f.Values(answers) {
 		person, isNumber := strings.CutSuffix(id, "paper.number")

@@ -84,7 +84,7 @@ func TestForAnotherPersonInABrowser(t *testing.T) {
 	h.goes(sendButton).goes("[name=continue]", "02/03/1950", "Nữ", "by_kinship.pdf")
 	h.goes(sendButton).goes("[href*='/dossiers/']").unfolds("papers").sees("Từ hồ sơ " + firstCode)
 	h.goes("[href$=dossiers]")
-	h.goes("[href$=papers]", sauName).meetsBar().goes("[href$='" + firstCode + "']").unfolds("steps").sees("có sự đồng ý")
+	h.goes("[href$=papers]", sauName).meetsBar().goes("[href$='" + firstCode + "']").unfolds("looks").sees("có sự đồng ý")
 }
 
 // TestACompanyWithTwoClerksInABrowser: one prepares, the other sends from another office, and the first one leaves.
@@ -117,7 +117,7 @@ func TestACompanyWithTwoClerksInABrowser(t *testing.T) {
 	p.carry()
 	hai := here.portalOf(t, "hai").get(filed).sees(firmName, lanName, "Registered mandate")
 
-	h.becomes("cty", p.nodes[island], filed).unfolds("papers", "steps").sees(lanName, "Nguyễn Văn Hải")
+	h.becomes("cty", p.nodes[island], filed).unfolds("papers", "looks").sees(lanName, "Nguyễn Văn Hải")
 	h.open("/en/mandates")
 	h.goes("[href$='"+code+"/end']").meetsBar().goes(sendButton, "The mandate is ended")
 	hai.get(filed).isRefused(http.StatusNotFound)

@@ -20,6 +20,7 @@ type Head struct {
 	End    *End                 `cbor:"6,keyasint,omitempty"`
 }
 
+//lint:ignore U1000 the kinds of other packages are Pointers by it
 func (h Head) head() Head { return h }
 
 // Pointer is a kind of pointer. Its encoding is stored and hashed, so its keys are append only.

@@ -13,6 +13,7 @@ import (
 	"motcua/node/casework/query"
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
+	"motcua/node/dossier/label"
 	"motcua/node/dossier/overview"
 	"motcua/node/dossier/status"
 	"motcua/node/dossier/terms"
@@ -57,7 +58,7 @@ func DossierBar(c *site.Request, v query.Dossier) ui.Bar {
 	}
 
 	if summary.Phase == status.Ready && v.Outcome == dossier.Rejected {
-		b.Tag = site.Tag(c.Lang, "headline.not_granted", i18n.Bad)
+		b.Detail = i18n.Address(label.Outcome(c.Lang, v.Outcome), b.Detail)
 	}
 	if summary.Phase.Asked() || v.Duty.From != 0 {
 		b.Due = time.Time{} // the clock stands
