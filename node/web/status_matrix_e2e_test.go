@@ -31,6 +31,7 @@ type phaseRow struct {
 
 	applicant     bilingual // what whoever tracks it reads
 	headline      bilingual // how the heading begins for whoever may open it; zero for the same
+	ownPage       bilingual // where the page knows more than the list
 	fromDirectory bilingual // what the applicant reads when only the directory answers; zero for the same
 	cell          string    // of the periodic report; "" where it is not counted
 	notice        mail.News
@@ -48,7 +49,7 @@ type expected struct {
 
 	// These are for records that do not follow the phase. They are zero elsewhere.
 	atLastAction recorded // what is written at an action, and does not change with time
-	inEvidence   recorded // what the signed events tell where the books of certification are missing
+	inEvidence   recorded // what the signed events tell, where that is less
 }
 
 type recorded struct{ phase, label string }
@@ -155,10 +156,11 @@ func rowsInProgress() []phaseRow {
 		wednesday: func(d *rowDossier) { d.accept(withDuty).do("/ask_duty").recordTaxNotice() },
 		want: expected{
 			phase: "waiting", status: "waiting", turn: "applicant", holder: commune, label: awaitsTax,
+			inEvidence: recorded{"waiting", "Chờ cơ quan khác"},
 		},
-		applicant: inProgress,
-		headline:  bilingual{"Cần nộp tiền theo thông báo thuế", "Pay the tax notice"},
-		cell:      "in-time", notice: mail.DutySet, national: national.Paying,
+		applicant: bilingual{awaitsTax, "Waiting for the applicant’s tax payment"}, fromDirectory: inProgress,
+		headline: bilingual{"Cần nộp tiền theo thông báo thuế", "Pay the tax notice"},
+		cell:     "in-time", notice: mail.DutySet, national: national.Paying,
 	}, {
 		name:   "decided, with a step left",
 		monday: func(d *rowDossier) { d.accept(withLastStep).do("/step").uploadResult().sign() },
@@ -328,7 +330,8 @@ func rowsWithoutResult() []phaseRow {
 		want:      stopped,
 		part:      expected{phase: "stopped", status: "reported", label: "Đã dừng giải quyết"},
 		applicant: bilingual{"Đã dừng giải quyết", "Stopped"}, fromDirectory: closedAtOffice,
-		cell: "on-time", notice: mail.Stopped, book: "Đã dừng giải quyết", national: national.Withdrawn,
+		ownPage: bilingual{"Đã rút hồ sơ", "Withdrawn"},
+		cell:    "on-time", notice: mail.Stopped, book: "Đã dừng giải quyết", national: national.Withdrawn,
 	}, {
 		name:      "stopped late by the office",
 		wednesday: func(d *rowDossier) { d.accept(funeral) },

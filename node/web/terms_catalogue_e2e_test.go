@@ -152,6 +152,9 @@ func consistent(f *form.Form, typed url.Values) url.Values {
 		typed.Set(id, older.Replace(typed.Get(id)))
 	}
 
+	if typed.Get("requester.relation") == "father" {
+		typed.Set("requester.relation", "mother")
+	}
 	if typed.Has("child.born") { // hers
 		typed.Set("child.born", "03/02/1974")
 	}
