@@ -92,6 +92,7 @@ func (rt *Ratings) keep(ctx context.Context, row store.Row, given *peer.Opinion)
 		if err := attribution.Renew(t, row.Chain, rt.Now()); err != nil {
 			return err
 		}
+		t.Feed().AddChanged(row.Chain) // exports follow the feed
 		return t.PutRating(next)
 	})
 }

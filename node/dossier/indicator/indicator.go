@@ -36,6 +36,7 @@
 package indicator
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"time"
@@ -66,7 +67,7 @@ const (
 	OnlineMoney                  // something was paid online
 	KnownPapers                  // a paper was taken from another dossier
 	Interlinked                  // another office or a body was asked
-	ByLetter                     // … on paper, or an opinion, memo or decision was signed by hand
+	ByLetter                     // … on paper, or a memo or decision was signed by hand and went without a copy
 	NoVisit                      // nobody comes to an office for it: to file, supplement, pay, sign or collect
 )
 
@@ -215,4 +216,14 @@ func worked(c *deadline.Calendar, from, to int64, stood []dossier.Stretch) time.
 
 func left(c *deadline.Calendar, from, to int64) time.Duration {
 	return c.Left(time.UnixMilli(from), time.UnixMilli(to))
+}
+
+// Allowed is the working time that the law gave an item, in whole minutes. The limit is that of its procedure.
+func (i Item) Allowed(limit directory.Limit, c *deadline.Calendar) (time.Duration, error) {
+	begun := time.UnixMilli(i.Begun)
+	due, _, err := c.Due(begun, cmp.Or(i.Limit, limit))
+	if err != nil {
+		return 0, err
+	}
+	return c.Left(begun, due).Round(time.Minute), nil
 }

@@ -3,7 +3,7 @@
 //
 // # What it promises
 //
-//   - A dossier's rows follow from its chains and receipts, its entries of certification, the edition and the
+//   - A dossier's rows follow from its chains, receipts and rating, its entries of certification, the edition and the
 //     [Purpose]. They hold no time of export and no "overdue today". So tables that were kept up to date equal tables
 //     that are built from nothing.
 //   - A later state of a dossier replaces rows and adds rows. It removes only rows that repeat in a form: see

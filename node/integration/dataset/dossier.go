@@ -28,6 +28,7 @@ type subject struct {
 	answers    filled
 	own        []ledger.OwnPart
 	receipts   map[string]string // by the name that the payment's event has
+	goals      goals
 	course
 }
 
@@ -84,6 +85,7 @@ func (s *subject) endDossier(e *entry) Table {
 	s.end(e, 0)
 	e.put("ma_co_quan_giai_quyet", words(incharge.Office(s.Root)),
 		"Mã cơ quan có thẩm quyền giải quyết, dù hồ sơ nộp ở đâu", "The office in charge, wherever it was handed in")
+	s.goals.put(e)
 	return e.Table
 }
 

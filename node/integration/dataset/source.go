@@ -290,6 +290,9 @@ func (b *builder) add(t *store.Tx, id digest.Digest) error {
 	if s.Root.Bill, err = countedBill(t, id, root.Bill); err != nil {
 		return fmt.Errorf("read its payments: %w", err)
 	}
+	if err := s.readGoals(t, id, days); err != nil {
+		return fmt.Errorf("read its rating: %w", err)
+	}
 	s.readReceipts(t, s.Root.Bill.Payments)
 
 	for _, row := range s.rows() {

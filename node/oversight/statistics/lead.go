@@ -153,8 +153,7 @@ func (g *gathered) add(i indicator.Item, s indicator.Cells, of *work, chain dige
 	if !s.Has(indicator.Decided) {
 		return nil
 	}
-	begun, days := time.UnixMilli(i.Begun), g.reading.days
-	due, _, err := days.Due(begun, cmp.Or(i.Limit, of.procedure.Limit))
+	legal, err := i.Allowed(of.procedure.Limit, g.reading.days)
 	if err != nil {
 		return nil // this node does not know its procedure, and so not its legal time
 	}
@@ -162,7 +161,6 @@ func (g *gathered) add(i indicator.Item, s indicator.Cells, of *work, chain dige
 		name := g.reading.counter.Routes.Cards().Name(of.procedure)
 		g.paces[i.Procedure] = &Pace{Procedure: i.Procedure, Name: name}
 	}
-	legal := days.Left(begun, due).Round(time.Minute)
 	g.paces[i.Procedure].add(i.Worked, legal)
 	g.all.add(i.Worked, legal)
 	return nil
