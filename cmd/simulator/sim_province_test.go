@@ -22,6 +22,7 @@ import (
 	"motcua/node/server/handler"
 	"motcua/node/signing/signer"
 	"motcua/node/testkit/mock/trustmock"
+	"motcua/node/testkit/officetest"
 	"motcua/replication/replicationtest"
 )
 
@@ -223,6 +224,7 @@ func (s *simulation) servePages(m *machine, c *node.Config) {
 			o.Signing.Connect(s.signingProgram(o.Code))
 		}
 		o.Signing.TrustIn(s.roots)
+		officetest.AcceptMark(o)
 		o.Webhooks.Transport = webhookReceiver{}
 		if s.ordinary {
 			defer func() { o.Notifier.Carrier = &s.answers.handsets }() // the pages send no codes

@@ -140,6 +140,7 @@ func (th *theft) tryMessages() {
 	})
 	th.tell("complaint/word", complaint.Word{Code: v.complaint, Act: complaint.Add, At: now, Text: "Thêm"})
 	th.tell("delivery/arrived", fields{1: v.chain, 2: v.file, 3: th.office, 4: th.officer.Name})
+	th.tell("delivery/downloaded", fields{1: v.chain, 2: v.file})
 	th.tell("delivery/handed", fields{1: v.chain, 2: v.file, 3: dossier.Collected{
 		Desk: string(th.office), At: now, Officer: th.officer.Name, Collector: dossier.Collector{Name: th.puppet.Name},
 	}})

@@ -16,10 +16,19 @@ import (
 const (
 	PaperPrint = "paper:print" // what was printed to be signed
 	PaperScan  = "paper:scan"  // a picture of the signed sheet
+	// PaperCopy is a scan that the office has signed digitally. It has the force of the sheet (Decree 30/2020,
+	// articles 25 and 26), which stays where it was signed.
+	PaperCopy = "paper:copy"
 )
 
-// OnPaper tells that the file of a result is not its original.
+// OnPaper tells that the file of a result cannot take the place of its original.
 func (a Attachment) OnPaper() bool { return a.Requirement == PaperPrint || a.Requirement == PaperScan }
+
+// IsCopy tells that the file of a result is a [PaperCopy].
+func (a Attachment) IsCopy() bool { return a.Requirement == PaperCopy }
+
+// OfSheet tells that the original of a result's file is a sheet of paper.
+func (a Attachment) OfSheet() bool { return a.OnPaper() || a.IsCopy() }
 
 // AwaitsSignature tells that a result holds, and that its sheet is still to be signed.
 func (is Issue) AwaitsSignature() bool { return is.Unsigned && is.Amended.IsZero() && !is.Undone }
@@ -39,7 +48,11 @@ func Withheld(s State) bool {
 //
 // It is signed and sent as an entry in a register, whose Step is signedMark and the result's reference. No route has
 // such a step. So an older node keeps the event without acting on it, and no report waits for its upgrade.
-type handSigned Registered
+type handSigned struct {
+	Registered
+	// Copy makes the scan a [PaperCopy]. Release 0.7 would wait for the sheet, so this key makes it wait for its upgrade.
+	Copy bool `cbor:"8,keyasint,omitempty"`
+}
 
 const signedMark = "signed:"
 
@@ -69,31 +82,38 @@ func (b handSigned) Validate() error {
 	if !b.File.OnPaper() {
 		return errors.New("neither a print nor a scan")
 	}
-	return Registered(b).Validate()
+	return b.Registered.Validate()
 }
 
 func (b handSigned) facts() Facts { return Facts{Note: b.File.Name} }
 
 func (b handSigned) files() []Attachment {
 	if b.File.Requirement == PaperScan {
-		return []Attachment{b.File}
+		return []Attachment{b.file()}
 	}
 	return nil
+}
+
+func (b handSigned) file() Attachment {
+	if b.Copy {
+		b.File.Requirement = PaperCopy
+	}
+	return b.File
 }
 
 // paperOf finds a result on paper that holds, and its file among those of the result.
 func paperOf(s State, ref string) (issue, file int, found bool) {
 	for i, is := range s.Issues {
 		if is.Ref == ref && is.takes(action.Recalled) {
-			file = slices.IndexFunc(is.Files, Attachment.OnPaper)
+			file = slices.IndexFunc(is.Files, Attachment.OfSheet)
 			return i, file, file >= 0
 		}
 	}
 	return 0, 0, false
 }
 
-// ConfirmSigned records that the sheet of a result is signed and stamped. The scan may be nil. It may also follow the
-// confirmation, but not a child's report: the asker would take it for a correction.
+// ConfirmSigned records that the sheet of a result is signed and stamped. The scan may be nil, or a [PaperCopy].
+// It may also follow the confirmation, but not a child's report: the asker would take it for a correction.
 func ConfirmSigned(s State, a Act, ref string, scan *Attachment) (Event, error) {
 	if r := permit(action.HandSigned, s, Plan{}, a); r != nil {
 		return Event{}, r
@@ -108,12 +128,13 @@ func ConfirmSigned(s State, a Act, ref string, scan *Attachment) (Event, error) 
 			"This result does not wait for a signature. Open the dossier.")
 	}
 
-	b := handSigned{
+	b := handSigned{Registered: Registered{
 		Step: signedMark + ref, Register: "Bản giấy đã ký tay, đóng dấu", Number: ref,
 		Day: dayOf(a.At), File: s.Issues[i].Files[f],
-	}
+	}}
 	if scan != nil {
 		b.File = *scan
+		b.Copy = scan.IsCopy()
 		b.File.Requirement = PaperScan
 	}
 	return a.event(s, action.HandSigned, b)
@@ -133,7 +154,7 @@ func foldHandSigned(s State, e Signed, b handSigned) (State, error) {
 		is.print = is.Files[f].Blob
 	}
 	is.Files = slices.Clone(is.Files)
-	is.Files[f] = b.File
+	is.Files[f] = b.file()
 	return s, nil
 }
 

@@ -15,6 +15,8 @@ type Delivery struct {
 	Method  string `cbor:"1,keyasint"`           // AtDesk, ByPost or Electronic
 	Desk    string `cbor:"2,keyasint,omitempty"` // the office, where it is another than the root
 	Address string `cbor:"3,keyasint,omitempty"` // of ByPost
+	// Original asks for the sheet that is signed by hand, also where a [PaperCopy] would do.
+	Original bool `cbor:"4,keyasint,omitempty"`
 }
 
 // Validate checks form and bounds.
@@ -29,12 +31,18 @@ func (d Delivery) Validate() error {
 	if d.Desk != "" && d.Method != AtDesk || (d.Address != "") != (d.Method == ByPost) {
 		errs = append(errs, errors.New("a desk goes with collecting, and an address with the post"))
 	}
+	if d.Original && d.Method == Electronic {
+		errs = append(errs, errors.New("an original is not delivered electronically"))
+	}
 	return errors.Join(errs...)
 }
 
-// At is the delivery as a root office records it: zero for its own desk.
+// At is the delivery as a root office records it: zero for its own desk, unless the original is asked for.
 func (d Delivery) At(root string) Delivery {
-	if d.Method == AtDesk && (d.Desk == "" || d.Desk == root) {
+	if d.Desk == root {
+		d.Desk = ""
+	}
+	if d == (Delivery{Method: AtDesk}) {
 		return Delivery{}
 	}
 	return d
@@ -186,17 +194,18 @@ func Collect(s State, a Act, b Collected) (Event, error) {
 	return a.permitted(s, action.Collected, b)
 }
 
-// ReturnElsewhere ends a dossier whose result another desk has handed out. The node does it by itself.
-func ReturnElsewhere(s State, pl Plan, a Act, note string) (Event, error) {
+// ReturnElsewhere ends a dossier whose result another desk has handed out, or the applicant has downloaded. The node
+// does it by itself.
+func ReturnElsewhere(s State, pl Plan, a Act, method, note string) (Event, error) {
 	if pl.StatusIn(s) != StatusDone {
 		return Event{}, rule(RuleStepsLeft)
 	}
-	return a.event(s, action.Returned, Returned{Method: AtDesk, Note: note})
+	return a.event(s, action.Returned, Returned{Method: method, Note: note})
 }
 
 // ReturnPartElsewhere is ReturnElsewhere for the result of one step. The dossier goes on.
-func ReturnPartElsewhere(s State, a Act, step, note string) (Event, error) {
-	return a.event(s, action.PartReturned, PartReturned{Step: step, Method: AtDesk, Note: note})
+func ReturnPartElsewhere(s State, a Act, step, method, note string) (Event, error) {
+	return a.event(s, action.PartReturned, PartReturned{Step: step, Method: method, Note: note})
 }
 
 func foldCollected(s State, e Signed, b Collected) (State, error) {

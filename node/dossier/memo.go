@@ -23,6 +23,7 @@ type Memo struct {
 const (
 	MemoSigned     = "memo:signed" // the document with its digital signatures
 	MemoPrint      = "memo:print"  // the document as it is printed to be signed by hand
+	MemoCopy       = "memo:copy"   // the office's [PaperCopy] of that; it takes the place of the print
 	MemoAttachment = "memo:attachment"
 	MemoDraft      = "memo:draft" // the draft decision as it was uploaded
 	MemoTypedDraft = "memo:typed" // the print of [Memo.Draft]
@@ -47,12 +48,35 @@ func (b Memo) Validate() error {
 }
 
 // facts leave out what the memo recommends: the applicant reads the history.
-func (b Memo) facts() Facts        { return Facts{To: b.To, Note: b.Opinion.Number} }
+func (b Memo) facts() Facts {
+	if b.IsCopy() {
+		return Facts{To: b.To, Note: b.Opinion.Number + " (bản sao y, ký số)"}
+	}
+	return Facts{To: b.To, Note: b.Opinion.Number}
+}
+
+// IsPrint tells that the document is to be signed by hand.
+func (b Memo) IsPrint() bool { return len(b.Files) > 0 && b.Files[0].Requirement == MemoPrint }
+
+// IsCopy tells that it repeats the memo before, with a [MemoCopy] as its document.
+func (b Memo) IsCopy() bool { return len(b.Files) > 0 && b.Files[0].Requirement == MemoCopy }
+
 func (b Memo) files() []Attachment { return b.Files }
 
-// IssueMemo records a memo. Commit it together with the event that sends it.
+// IssueMemo records a memo. Commit it together with the event that sends it, unless its copy is awaited.
 func IssueMemo(s State, a Act, m Memo) (Event, error) {
 	return a.permitted(s, action.MemoIssued, m)
+}
+
+// CopyMemo records a memo again, with its [MemoCopy]. Whoever may confirm a signature by hand does that.
+func CopyMemo(s State, a Act, m Memo) (Event, error) {
+	if why := permit(action.HandSigned, s, Plan{}, a); why != nil {
+		return Event{}, why
+	}
+
+	e, err := a.event(s, action.MemoIssued, m)
+	e.Actor.Role, e.Actor.For, _ = a.role(action.Of(action.HandSigned), s)
+	return e, err
 }
 
 func foldMemo(s State, _ Signed, _ Memo) (State, error) { return s, s.free() }

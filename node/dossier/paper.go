@@ -21,16 +21,35 @@ func ReturnDesk(s *State) string { return cmp.Or(DeliveryOf(*s).Desk, s.Office) 
 
 // PaperHolder is the office that has the signed originals of a root chain, "" if there are none.
 func PaperHolder(s *State) string {
-	signedHere := s.PaperAt == "" && slices.ContainsFunc(s.Issues, Issue.IsSignedPaper)
+	signedHere := s.PaperAt == "" && slices.ContainsFunc(s.Issues, s.OwesPaper)
 	if signedHere || slices.Contains(s.Former, s.PaperAt) {
 		return s.Office
 	}
 	return s.PaperAt
 }
 
-// IsSignedPaper tells that a result holds, and that its original is a sheet which is signed.
-func (is Issue) IsSignedPaper() bool {
-	return is.Amended.IsZero() && !is.Undone && !is.Unsigned && slices.ContainsFunc(is.Files, Attachment.OnPaper)
+// OwesPaper tells that a result of a root's dossier holds, and that the applicant is to get its signed sheet.
+func (s State) OwesPaper(is Issue) bool {
+	holds := is.Amended.IsZero() && !is.Undone && !is.Unsigned
+	return holds && slices.ContainsFunc(s.AsWished(is).Files, Attachment.OnPaper)
+}
+
+// AsWished returns a result of a root's dossier. For who has asked for the original, a copy is only a scan.
+func (s State) AsWished(is Issue) Issue {
+	if i := slices.IndexFunc(is.Files, Attachment.IsCopy); i >= 0 && s.Submission.Delivery.Original {
+		is.Files = slices.Clone(is.Files)
+		is.Files[i].Requirement = PaperScan
+	}
+	return is
+}
+
+// AsksOriginal tells whether an event records the wish for the original.
+func AsksOriginal(e Event) bool {
+	if e.Kind != action.DeliveryChosen {
+		return false
+	}
+	chosen, _ := BodyOf[DeliveryChosen](e) // zero if it cannot be read
+	return chosen.Delivery.Original
 }
 
 // PaperTravels tells whether an original has still to reach the [ReturnDesk].

@@ -7,6 +7,7 @@ import (
 
 	"motcua/crypto/digest"
 	"motcua/directory"
+	"motcua/node/casework/attachment"
 	"motcua/node/casework/centrecopy"
 	"motcua/node/casework/notify"
 	"motcua/node/casework/team"
@@ -26,10 +27,11 @@ import (
 // token has no second effect and gets the same answer. The error is a *dossier.Rule where the law forbids the act.
 type Acts struct {
 	*env.Env
-	Arrivals *Arrivals
-	Ledger   *ledger.Ledger
-	Post     *Post
-	Auditor  interface {
+	Arrivals   *Arrivals
+	Ledger     *ledger.Ledger
+	Post       *Post
+	Signatures attachment.Signatures
+	Auditor    interface {
 		CodeFor(ctx context.Context, c *ledger.Change, name digest.Digest, submission string) (string, error)
 	}
 	Desk interface {

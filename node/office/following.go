@@ -17,7 +17,7 @@ import (
 // following signs an event and returns all that follows from it: rows, tracks, notices and parcels.
 func (ac *Acts) following(ctx context.Context, held ledger.Held, event dossier.Event) (ledger.Change, error) {
 
-	event, err := attachment.MarkForHandSigning(ctx, ac.Blobs, &held.State, event)
+	event, err := attachment.MarkForHandSigning(ctx, ac.Signatures, &held.State, event)
 	if err != nil {
 		return ledger.Change{}, err
 	}

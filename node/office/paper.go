@@ -9,11 +9,12 @@ import (
 	"motcua/node/store/ledger"
 )
 
-// paperAt is [dossier.Event.PaperAt] for an event by which a root takes note of another office's work. It is "" for
-// any other event, and unless the applicant is to get an original of that office.
+// paperAt is [dossier.Event.PaperAt] for an event by which a root takes note of another office's work, or of the
+// wish for the original. It is "" for any other event, and unless the applicant is to get an original of that office.
 func (ac *Acts) paperAt(held *ledger.Held, event dossier.Event) (string, error) {
 	notes := event.Kind == action.Noted || event.Kind == action.AmendmentNoted || event.Kind == action.Progressed
-	if !notes || held.State.IsChild || held.State.Ended() {
+	asks := dossier.AsksOriginal(event) && held.State.PaperAt == ""
+	if !notes && !asks || held.State.IsChild || held.State.Ended() {
 		return "", nil
 	}
 
@@ -25,9 +26,9 @@ func (ac *Acts) paperAt(held *ledger.Held, event dossier.Event) (string, error) 
 	switch concluded := onlyDeskWorkLeft(&next, &held.Plan); {
 	case event.Kind == action.Progressed && !hasMoreParts(&held.State, &next):
 		return "", nil
-	case event.Kind == action.Noted && !concluded:
+	case (event.Kind == action.Noted || asks) && !concluded:
 		return "", nil
-	case event.Kind == action.Noted && held.State.PaperAt == "":
+	case event.Kind == action.Noted && held.State.PaperAt == "", asks:
 		// An office that has reported earlier may have signed one.
 		stored, err := chainsBelow(ac.Post, held.State)
 		return signerOnPaper(slices.Concat(held.Brought, stored), &next), err
@@ -69,7 +70,7 @@ func signerOnPaper(chains [][]dossier.Signed, root *dossier.State) string {
 			continue
 		}
 
-		toHand := func(is dossier.Issue) bool { return is.IsSignedPaper() && root.PartsReturned[is.Step] == 0 }
+		toHand := func(is dossier.Issue) bool { return root.OwesPaper(is) && root.PartsReturned[is.Step] == 0 }
 		if slices.ContainsFunc(part.Issues, toHand) {
 			return part.Answers()
 		}

@@ -52,21 +52,24 @@ func (ac *Acts) Strike(
 // out. Those that have done their part hear of a correction too. The office in charge hears of the fee.
 func (ps *Post) followScan(ctx context.Context, c *ledger.Change, root dossier.State, chain []dossier.Signed) error {
 	k := chain[len(chain)-1].Event.Kind
+	toAll := concernsAll(chain[len(chain)-1].Event)
 	byOfficer := chain[len(chain)-1].Event.Actor.Account != ""
 	counterApologised := k == action.Extended && byOfficer && root.Submission.ForAnother() != ""
 	counterCharged := k.OfFee() && root.Submission.ForAnother() != ""
-	always := k.OfPapers() || k.OfMessages() || k.Corrects() || counterApologised || counterCharged
+	always := k.OfPapers() || k.OfMessages() || k.Corrects() || toAll || counterApologised || counterCharged
 	request, open := root.Open()
 	whollyAway := open && !request.Parallel
 	if !always && (k != action.Supplemented || whollyAway) {
 		return nil
 	}
 	var kids [][]dossier.Signed
-	if k == action.Rectified && len(root.Children) > 0 {
+	if toAll && len(root.Children) > 0 {
 		var err error
 		if kids, err = chainsBelow(ps, root); err != nil {
 			return err
 		}
+	}
+	if k == action.Rectified && len(root.Children) > 0 {
 		// A part may have been handed over to this office.
 		c.Also(func(t *store.Tx) error { return replacement.MarkParts(t, root) })
 	}
@@ -87,10 +90,13 @@ func chainsBelow(ps *Post, s dossier.State, brought ...[]dossier.Signed) (kids [
 	})
 }
 
+// concernsAll tells whether offices that have done their part hear of an event too.
+func concernsAll(e dossier.Event) bool { return e.Kind == action.Rectified || dossier.AsksOriginal(e) }
+
 // toTell are the requests of a chain whose offices are sent a root chain that has just grown.
 func toTell(asker dossier.State, root []dossier.Signed) []dossier.Child {
 	switch {
-	case root[len(root)-1].Event.Kind == action.Rectified:
+	case concernsAll(root[len(root)-1].Event):
 		return slices.DeleteFunc(slices.Clone(asker.Children), dossier.Child.TakenBack)
 	case asker.IsChild && asker.Ended():
 		return nil
@@ -142,7 +148,7 @@ func (ps *Post) scansAnew(ctx context.Context, to string, h ledger.Held) (ledger
 		return ledger.Outgoing{}, err
 	}
 	var kids [][]dossier.Signed
-	if len(h.State.Corrections) > 0 {
+	if len(h.State.Corrections) > 0 || h.State.Submission.Delivery.Original {
 		if kids, err = chainsBelow(ps, h.State); err != nil {
 			return ledger.Outgoing{}, err
 		}
@@ -194,9 +200,9 @@ func (ar *Arrivals) takeScans(
 	return c, err
 }
 
-// putRoot brings the copy of a root chain up to date, and after a correction the rows of its dossier.
+// putRoot brings the copy of a root chain up to date, and the rows of its dossier if they follow from it.
 func (ar *Arrivals) putRoot(t *store.Tx, chain []dossier.Signed, root dossier.State) error {
-	if len(root.Corrections) == 0 {
+	if len(root.Corrections) == 0 && !root.Submission.Delivery.Original {
 		return ar.Ledger.PutCopy(t, chain)
 	}
 	_, before, err := ledger.ReadChain(t, root.Chain)

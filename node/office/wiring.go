@@ -113,7 +113,7 @@ func assemble(c Config) *Office {
 		proposals = &approval.Drafts{
 			Env: here, Ledger: &o.Ledger, Looks: &o.Looks, Rights: &o.Rights, Acts: &o.Acts, Post: &o.Post,
 			Outgoing: register, Templates: &approval.Templates{Env: here, Rights: &o.Rights, Files: &o.Mender},
-			Team: &o.Team, Memos: memoPost{o},
+			Team: &o.Team, Memos: memoPost{o}, Issuer: &o.Issuer,
 			Persons: personfact.NewFinder(here, &o.Asker, withNode(here, c.Offices), c.IsUp),
 		}
 		copies = &centrecopy.Service{
@@ -159,7 +159,7 @@ func assemble(c Config) *Office {
 		Acts: Acts{
 			Env: here, Arrivals: &o.Arrivals, Ledger: &o.Ledger, Post: &o.Post, Auditor: &o.Auditor,
 			Desk: &o.Desk, Notifier: &o.Notifier, Rights: &o.Rights, Till: &o.Till, Books: books,
-			entries: books, copies: copies, contacts: &o.Notifier, team: &o.Team,
+			Signatures: &o.Signatures, entries: books, copies: copies, contacts: &o.Notifier, team: &o.Team,
 		},
 		Post: Post{
 			Env: here, Arrivals: &o.Arrivals, Drafts: &o.Drafts, Ledger: &o.Ledger, Looks: &o.Looks,
@@ -180,7 +180,7 @@ func assemble(c Config) *Office {
 		},
 		CentreInbox: inbox.Service{
 			Asker: &o.Asker, Ledger: &o.Ledger, Looks: &o.Looks, Portal: &o.Portal, Rights: &o.Rights,
-			AcceptFor: o.Acts.acceptAs,
+			AcceptFor: o.Acts.acceptAs, HasPrograms: o.Keys.AnyInForce,
 		},
 		Liaison: consultation.Service{Env: here, Ledger: &o.Ledger, Asker: &o.Asker, Acts: batches, Post: &o.Post},
 		Endings: termination.Service{Env: here, Ledger: &o.Ledger, Perform: perform, Acts: &o.Acts, Post: &o.Post},
@@ -202,7 +202,7 @@ func assemble(c Config) *Office {
 		},
 		Desk: query.Desk{
 			Env: here, Ledger: &o.Ledger, Looks: &o.Looks, Sendings: &o.Sendings, Sheets: &o.Sheets,
-			Mender: &o.Mender, Notifier: &o.Notifier, Rights: &o.Rights,
+			Mender: &o.Mender, Notifier: &o.Notifier, Rights: &o.Rights, Signatures: &o.Signatures,
 		},
 		Portal: query.Portal{
 			Env: here, Desk: &o.Desk, Ledger: &o.Ledger, Lists: &o.Lists, Looks: &o.Looks, Sheets: &o.Sheets,

@@ -94,8 +94,10 @@ func (ck *Checker) Papers(ctx context.Context, chain digest.Digest) (map[digest.
 		if a.MediaType != "application/pdf" || ck.Blobs.IsUnsigned(a.Blob) {
 			continue
 		}
-		p := ck.paper(ctx, soon, a)
-		if a.Requirement == "" { // of its own results the dossier knows whether they hold
+		p, err := ck.paper(ctx, soon, a)
+		// After any other error, the page says that the file is not here.
+		p.Later = errors.Is(err, context.DeadlineExceeded) || errors.Is(err, workpool.ErrBusy)
+		if a.Requirement == "" || a.OfSheet() { // of its own results the dossier knows whether they hold
 			p.Ref = ""
 		}
 		if p.Signed, err = ck.withStanding(soon, p.Signed); err != nil {
@@ -109,30 +111,34 @@ func (ck *Checker) Papers(ctx context.Context, chain digest.Digest) (map[digest.
 }
 
 // paper checks a file if its turn comes before soon ends.
-func (ck *Checker) paper(ctx, soon context.Context, a dossier.Attachment) Paper {
+func (ck *Checker) paper(ctx, soon context.Context, a dossier.Attachment) (Paper, error) {
 	roots := ck.Keys.Roots()
 	key := paperKey{a.Blob, roots.Version, ck.Today()}
 	ck.mu.Lock()
 	p, ok := ck.known[key]
 	ck.mu.Unlock()
 	if ok {
-		return p
+		return p, nil
 	}
 	switch {
 	case a.Size > maxPaper:
-		return Paper{Err: pdf.ErrTooLarge}
+		return Paper{Err: pdf.ErrTooLarge}, nil
 	case soon.Err() != nil:
-		return Paper{Later: true}
+		return Paper{}, soon.Err()
 	}
 	open := func() (io.ReadCloser, error) { return ck.Files.OpenWhole(ctx, a) }
 	err := ck.Blobs.Heavy.Read(soon, a.Size, open, func(t *workpool.Turn, file []byte) error {
-		if pades.LooksSigned(file) && t.Large() == nil {
-			p.Signed, p.Err = evidence.CheckSigned(file, roots.Trust, ck.Now())
+		if !pades.LooksSigned(file) {
+			return nil
 		}
+		if err := t.Large(); err != nil {
+			return err
+		}
+		p.Signed, p.Err = evidence.CheckSigned(file, roots.Trust, ck.Now())
 		return nil
 	})
-	if err != nil { // or else the page says that the file is not here
-		return Paper{Later: errors.Is(err, context.DeadlineExceeded) || errors.Is(err, workpool.ErrBusy)}
+	if err != nil {
+		return Paper{}, err
 	}
 	ck.mu.Lock()
 	defer ck.mu.Unlock()
@@ -140,5 +146,5 @@ func (ck *Checker) paper(ctx, soon context.Context, a dossier.Attachment) Paper 
 		ck.known = map[paperKey]Paper{}
 	}
 	ck.known[key] = p
-	return p
+	return p, nil
 }

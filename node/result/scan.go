@@ -13,6 +13,7 @@ import (
 	"motcua/node/document/pades"
 	"motcua/node/document/pdf"
 	"motcua/node/document/pdfa"
+	"motcua/node/document/signedqr"
 	"motcua/node/dossier/letter"
 	"motcua/node/signing"
 	"motcua/node/signing/signer"
@@ -80,7 +81,35 @@ func (is *Issuer) SignScan(ctx context.Context, actor directory.Account, s Scan,
 	if err != nil || errOffice != nil {
 		return file, err
 	}
-	err = is.reading(ctx, Draft{PDF: file}, func() (err error) {
+	return is.signTrueCopy(ctx, file, o, office)
+}
+
+// SignsCopies tells whether the office has a key. One that only fails counts.
+func (is *Issuer) SignsCopies(ctx context.Context) bool {
+	_, err := is.Keys.OfficeKey(ctx, signing.Purpose{})
+	return !lacksKey(err)
+}
+
+// CopySheet signs, as the office alone, the scan of a document that the office has signed by hand. Checks and recalls
+// treat the copy of a result as that result. It fails like [Issuer.Sign].
+func (is *Issuer) CopySheet(ctx context.Context, actor directory.Account, c Case, scan []byte) ([]byte, error) {
+	office, err := is.Keys.OfficeKey(ctx, signing.Purpose{Actor: actor, What: "scan", Subject: c.Code})
+	if err != nil {
+		return nil, err
+	}
+	own := office.Chain[0]
+	word, err := signedqr.Vouch(is.Key(), c.Ref, pades.SignersOf(own, own))
+	if err != nil {
+		return nil, err
+	}
+
+	o := is.options(ctx, c, Draft{}, is.Now().In(directory.Zone))
+	o.Mark, o.Next = is.mark(c, word), own
+	return is.signTrueCopy(ctx, pdfa.Complete(scan), o, office)
+}
+
+func (is *Issuer) signTrueCopy(ctx context.Context, file []byte, o pades.Options, office signing.Key) ([]byte, error) {
+	err := is.reading(ctx, Draft{PDF: file}, func() (err error) {
 		o.Drawing, o.Rect, err = trueCopyMark(file, letter.HeadAt(is.Code, o.At, is.Directory.Office).Name, o.At)
 		return err
 	})

@@ -92,19 +92,22 @@ func (ks *Keys) ownKeys(ctx context.Context) (all []signer.Key, err error) {
 	return all, errors.Join(err, errHeld)
 }
 
-// Check tells why the certificate of a holder cannot sign today, nil if it can.
-func (ks *Keys) Check(h Holder) error {
-	_, _, err := ks.judgeHolder(h)
-	return err
+// Certificates are those with which the office and some accounts sign. A key that cannot be read is left out.
+func (ks *Keys) Certificates(ctx context.Context, accounts []directory.AccountID) (out []*x509.Certificate) {
+	all, _ := ks.ownKeys(ctx)
+	for _, k := range all {
+		wanted := k.Holder == signer.Office || slices.Contains(accounts, directory.AccountID(k.Holder))
+		if chain, err := k.Chain(); wanted && err == nil {
+			out = append(out, chain[0])
+		}
+	}
+	return out
 }
 
-// judgeHolder asks more than [Keys.judge]: nobody but an authority vouches for a key that is elsewhere.
-func (ks *Keys) judgeHolder(h Holder) ([]*x509.Certificate, pades.Judgement, error) {
-	chain, j, err := ks.judge(h.key())
-	if err == nil && j.Standing != pades.Trusted {
-		err = ErrUntrusted
-	}
-	return chain, j, err
+// Check tells why the certificate of a holder cannot sign today, nil if it can.
+func (ks *Keys) Check(h Holder) error {
+	_, _, err := ks.judge(h.key())
+	return err
 }
 
 // Bind binds a certificate to an official's account, in the place of an earlier one. The office's admin may. Of h it

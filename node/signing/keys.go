@@ -140,7 +140,7 @@ func (ks *Keys) key(ctx context.Context, l *Listing, holder, pin string, p Purpo
 	return Key{Chain: k.chain, Title: k.Title, Picture: k.Picture, List: k.List, sign: sign}, nil
 }
 
-// judge checks a certificate before it signs.
+// judge checks a certificate before it signs. Anybody can make one, so it needs a trusted authority.
 func (ks *Keys) judge(k signer.Key) (chain []*x509.Certificate, j pades.Judgement, err error) {
 	if chain, err = k.Chain(); err != nil {
 		return nil, j, err
@@ -148,7 +148,13 @@ func (ks *Keys) judge(k signer.Key) (chain []*x509.Certificate, j pades.Judgemen
 	if j = ks.Roots().Judge(chain[0], chain[1:], ks.Now()); j.Standing == pades.Revoked {
 		return chain, j, fmt.Errorf("%w: it was revoked on %s", signer.ErrCertificate, j.Revoked.Format(time.DateOnly))
 	}
-	return chain, j, signer.Usable(chain[0], ks.Now())
+	if err := signer.Usable(chain[0], ks.Now()); err != nil {
+		return chain, j, err
+	}
+	if j.Standing != pades.Trusted {
+		return chain, j, ErrUntrusted
+	}
+	return chain, j, nil
 }
 
 // clockIsWrong tells that the signing program, which reads the machine's clock, cannot judge a certificate's dates.

@@ -97,7 +97,7 @@ func (k Key) SignPaper(p Paper) ([]byte, error) {
 
 // heldKey is the key of a holder. Round is the ID of a round, "" for none yet.
 func (ks *Keys) heldKey(ctx context.Context, h Holder, purpose Purpose, round string) (Key, error) {
-	chain, judged, err := ks.judgeHolder(h)
+	chain, judged, err := ks.judge(h.key())
 	if err != nil {
 		return Key{}, err
 	}

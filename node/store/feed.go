@@ -52,8 +52,11 @@ func (f Feed) AddDestroyed(root digest.Digest) {
 	f.tx.unnumbered.events = append(f.tx.unnumbered.events, dossier.Event{Chain: root, Seq: destroyedSeq})
 }
 
-// changedSeq is the Seq of the entry of [Feed.AddChanged]. As an int it is negative, so the API passes over it.
+// changedSeq is the Seq of the entry of [Feed.AddChanged].
 const changedSeq = destroyedSeq - 1
+
+// Changed tells that the entry is one of [Feed.AddChanged].
+func (e FeedEntry) Changed() bool { return e.Seq == changedSeq }
 
 // AddChanged numbers a change of a dossier that is no event, for the readers that follow whole dossiers.
 func (f Feed) AddChanged(root digest.Digest) {

@@ -80,7 +80,7 @@ func (n *node) entersAlone(t *testing.T, at, number string) digest.Digest {
 	chain := officetest.MustOf(digest.Parse(path.Base(at)))
 	entry := dossier.Registered{Number: number, Day: n.Today()}
 	file := &blob.Upload{Name: "khai sinh.pdf", Body: bytes.NewReader(pdf)}
-	must(t, n.Registry.Record(t.Context(), n.p.Accounts["xa"], chain, entry, file, ""))
+	must(t, officetest.EnterAlone(t.Context(), n.Office, n.p.Accounts["xa"], chain, entry, file))
 	return chain
 }
 

@@ -47,6 +47,7 @@ func TestMoneyFromTheTariffToTheTaxOffice(t *testing.T) {
 	hai.get(files[1][1]).stuck(http.StatusConflict, "đang chờ ký số")
 	ca := trustmock.NewAuthority(trustmock.ECDSA(), p.clock)
 	p.nodes[commune].Signing.Connect(ca.Program(ca.Issue("UBND", officialsRSA()).Slot(signer.Office)))
+	officetest.Trust(t, &p.nodes[commune].Signing, ca)
 	holds := func(b *browser, path, want, name string) {
 		t.Helper()
 		if b.get(path); !strings.Contains(b.body, want) ||

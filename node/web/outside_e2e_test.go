@@ -33,6 +33,7 @@ import (
 	"motcua/node/testkit/mock/signmock"
 	"motcua/node/testkit/mock/smsmock"
 	"motcua/node/testkit/mock/trustmock"
+	"motcua/node/testkit/officetest"
 	"motcua/node/testkit/printtest"
 	"motcua/replication"
 )
@@ -96,6 +97,7 @@ func newBadDay(t *testing.T) *badDay {
 
 	n, ca := d.nodes[commune], d.signing(t)
 	n.Signing.Connect(ca.Program(ca.Issue("UBND", trustmock.ECDSA()).Slot(signer.Office)))
+	officetest.Trust(t, &n.Signing, ca)
 	d.key = n.newOwnKey(t, ca, "xa").at(signing.OnPC)
 
 	post := &mail.Post{Hasty: true, Transport: d.gateway}

@@ -30,6 +30,7 @@ func paidForCopies(t *testing.T) (*province, *browser, receipt.Receipt) {
 	b.enter("p1-name", "Lê Hai", "p1-pages", "3", "p1-copies", "2").enter()
 	ca := trustmock.NewAuthority(trustmock.ECDSA(), p.clock)
 	n.Signing.Connect(ca.Program(ca.Issue("UBND", officialsRSA()).Slot(signer.Office)))
+	officetest.Trust(t, &n.Signing, ca)
 	all, _, err := n.Receipts.OfDay(p.Accounts["xa"], n.Today())
 	must(t, err, n.Reporter.Work(t.Context()))
 	return p, b, all[0]

@@ -12,6 +12,7 @@ import (
 	"motcua/node/signing/signer"
 	"motcua/node/testkit/chromium"
 	"motcua/node/testkit/mock/trustmock"
+	"motcua/node/testkit/officetest"
 )
 
 // The logins of the week. The commune's people have one role each.
@@ -50,6 +51,7 @@ func newWeekPeople(t *testing.T) *weekPeople {
 	own := ca.Issue("Chủ tịch phường", trustmock.ECDSA()).Slot("id-" + weekChairman)
 	own.Title = "TM. ỦY BAN NHÂN DÂN\nCHỦ TỊCH"
 	n.Signing.Connect(ca.Program(own, ca.Issue("UBND phường", trustmock.RSA()).Slot(signer.Office)))
+	officetest.Trust(t, &n.Signing, ca)
 	n.makeReceipts()
 	return &weekPeople{province: p, chromium: n.inChromium(t), midnight: n.Today().Time()}
 }

@@ -304,3 +304,9 @@ func randomHex(digits int) string {
 	rand.Read(b)
 	return hex.EncodeToString(b)
 }
+
+// AnyInForce tells whether a program has a key today.
+func (ks *Keys) AnyInForce() (bool, error) {
+	all, err := lifecycle.View(ks.Store, readAll)
+	return slices.ContainsFunc(all, func(k Key) bool { return k.InForce(ks.Today()) }), err
+}

@@ -2,27 +2,50 @@ package attachment
 
 import (
 	"context"
-	"fmt"
-	"io"
 	"slices"
 
 	"motcua/crypto/cbor"
-	"motcua/node/base/workpool"
-	"motcua/node/document/pades"
+	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
-	"motcua/node/store/blob"
 )
 
 // This file decides which results are to be signed by hand. Package handsign keeps the pile of them.
 
-// MarkForHandSigning puts the result of an event into the pile, unless its files bear digital signatures. Every event
-// of an office passes here before it is signed. The mark is in the event, so all releases and offices read the same
-// from it.
+// Signatures checks the digital signatures of stored files.
+type Signatures interface {
+	// IsSigned tells whether a file is unchanged since one of the signers signed it, under a trusted authority.
+	IsSigned(context.Context, dossier.Attachment, Signers) (bool, error)
+}
+
+// Signers are those whose signature counts on a file.
+type Signers struct {
+	Body     string                // the outside body that has issued it; "" for this office
+	Names    []string              // of those who decided
+	Accounts []directory.AccountID // whose keys at this office count, whatever names their certificates bear
+	// AnyOfficial is for a file on which somebody else has decided: in a ministry's register, or at an outside body.
+	AnyOfficial bool
+}
+
+// signersOf names those who have decided by an event. The state is the one before it.
+func signersOf(s *dossier.State, e dossier.Event) Signers {
+	by := Signers{
+		Names: []string{e.Actor.Name}, Accounts: []directory.AccountID{e.Actor.Account}, AnyOfficial: len(s.Entries) > 0,
+	}
+	if principal := e.Actor.For; principal != nil {
+		by.Names = append(by.Names, principal.Name)
+		by.Accounts = append(by.Accounts, principal.Account)
+	}
+	return by
+}
+
+// MarkForHandSigning puts the result of an event into the pile, unless the office or its decider has signed the files
+// digitally. Every event of an office passes here before it is signed. The mark is in the event, so all releases and
+// offices read the same from it.
 //
 // What has come by letter was signed by another body, and so is what takes its place. It is not marked.
 func MarkForHandSigning(
-	ctx context.Context, blobs *blob.Store, s *dossier.State, e dossier.Event,
+	ctx context.Context, check Signatures, s *dossier.State, e dossier.Event,
 ) (dossier.Event, error) {
 	var body any
 	var files []dossier.Attachment
@@ -35,7 +58,7 @@ func MarkForHandSigning(
 	case action.Corrected:
 		var b dossier.Corrected
 		b, err = dossier.BodyOf[dossier.Corrected](e)
-		if !cameByLetter(s, b.Ref) {
+		if SenderOf(s, b.Ref) == "" {
 			body, files = &b, b.Results
 		}
 	}
@@ -44,7 +67,7 @@ func MarkForHandSigning(
 	}
 
 	for i, f := range files {
-		signed, err := IsSigned(ctx, blobs, f)
+		signed, err := check.IsSigned(ctx, f, signersOf(s, e))
 		if err != nil {
 			return e, err
 		}
@@ -57,27 +80,14 @@ func MarkForHandSigning(
 	return e, err
 }
 
-// cameByLetter tells whether an outside body, or an office without a node, has decided the step of a result.
-func cameByLetter(s *dossier.State, ref string) bool {
+// SenderOf names the outside body, or the office without a node, that has decided the step of a result. It is "" for
+// any other result.
+func SenderOf(s *dossier.State, ref string) string {
 	i := slices.IndexFunc(s.Issues, func(is dossier.Issue) bool { return is.Ref == ref })
-	return i >= 0 && slices.ContainsFunc(s.Referrals, func(r dossier.Referral) bool {
-		return !r.Void && r.Answer.Step == s.Issues[i].Step
-	})
-}
-
-// IsSigned tells whether a stored file bears a digital signature. Only a PDF can. The signature is not verified.
-func IsSigned(ctx context.Context, blobs *blob.Store, f dossier.Attachment) (signed bool, err error) {
-	if f.MediaType != blob.PDF || blobs.IsUnsigned(f.Blob) {
-		return false, nil
+	for _, r := range s.Referrals {
+		if i >= 0 && !r.Void && r.Answer.Step == s.Issues[i].Step {
+			return r.Body
+		}
 	}
-
-	open := func() (io.ReadCloser, error) { return blobs.Open(ctx, f.Blob, f.Key) }
-	err = blobs.Heavy.Read(ctx, f.Size, open, func(_ *workpool.Turn, file []byte) error {
-		signed = pades.LooksSigned(file)
-		return nil
-	})
-	if err != nil {
-		return false, fmt.Errorf("look for the signature of file %s: %w", f.Blob.Short(), err)
-	}
-	return signed, nil
+	return ""
 }

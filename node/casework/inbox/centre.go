@@ -18,6 +18,7 @@ import (
 	"motcua/node/store/lifecycle"
 	"motcua/node/store/module"
 	"motcua/node/store/peer"
+	"motcua/replication/job"
 )
 
 // Service is one office's part: as the centre, or as a department.
@@ -36,6 +37,8 @@ type Service struct {
 	}
 	// AcceptFor accepts a submission of this office in the name of an officer of another, and returns its code.
 	AcceptFor func(ctx context.Context, officer, code string, fee payment.Choice, token string) (string, error)
+	// HasPrograms tells whether anybody reads this office's events.
+	HasPrograms func() (bool, error)
 }
 
 const (
@@ -44,13 +47,20 @@ const (
 	topicAccept = "inbox/accept"
 )
 
-// Module declares the questions that the centre answers.
+// Module declares the questions that the centre answers, and a department's job.
 func (s *Service) Module() module.Module {
-	return module.Module{Name: "inbox", Questions: peer.Topics{
-		topicList:   peer.Serving(s.serveList),
-		topicRead:   peer.Serving(s.serveRead),
-		topicAccept: peer.Serving(s.serveAccept),
-	}}
+	return module.Module{
+		Name: "inbox",
+		Questions: peer.Topics{
+			topicList:   peer.Serving(s.serveList),
+			topicRead:   peer.Serving(s.serveRead),
+			topicAccept: peer.Serving(s.serveAccept),
+		},
+		Jobs: func() []job.Job {
+			return []job.Job{{Name: "inbox/announce", Do: s.announce, Every: announceEvery, Quiet: true}}
+		},
+		Tables: []lifecycle.Table{lifecycle.Cache(lifecycle.Book(announced))},
+	}
 }
 
 // line is what a department is told of a filing in a list.

@@ -4,8 +4,8 @@
 // goes the way of a dossier that the centre has received on paper: the centre writes the root chain, charges and
 // returns, and the department works on a child chain.
 //
-// A department stores nothing of a filing that waits. Its desk and its programs ask the centre for the list, and can
-// have a filing accepted there. That needs the connection, and leaves the chain one writer.
+// A department stores only the codes of a filing that waits. Its desk and its programs ask the centre for the list,
+// and can have a filing accepted there. That needs the connection, and leaves the chain one writer.
 package inbox
 
 import (

@@ -1,5 +1,5 @@
-// Package progress sends to a dossier's counter what no officer should have to remember: the report of finished work,
-// and the step at which work is.
+// Package progress sends what no officer should have to remember: finished work, on to the next office or back to the
+// dossier's counter, and the step at which work is.
 //
 // The jobs read the desk's lists and keep no queue. So they also find what a crash, a restore, a hand-over or an
 // upgrade has left.
@@ -24,10 +24,13 @@ type Service struct {
 	Asker  *peer.Asker
 	Add    func(context.Context, *ledger.Batch, dossier.Event) error
 	Commit func(context.Context, ledger.Change) (string, error)
+	// Forward adds the requests to the next offices, unless an officer has to make them.
+	Forward func(context.Context, *ledger.Batch) (bool, error)
 	// CallOff ends the requests that a chain of this office needs no more.
 	CallOff func(context.Context, digest.Digest) (bool, error)
 
-	told map[digest.Digest]string // the step that its counter knows, by child chain
+	told   map[digest.Digest]string // the step that its counter knows, by child chain
+	stayed map[digest.Digest]int64  // the chains that an officer has to forward, and when they last changed
 }
 
 // The least and the most time between two passes.
@@ -44,7 +47,7 @@ func (sv *Service) Module() module.Module {
 		Jobs: func() []job.Job {
 			wake := sv.Store.FeedGrown
 			return []job.Job{
-				{Name: "dossiers/return", Step: sv.returnFinished, Wake: wake, Rest: rest, Retry: retry},
+				{Name: "dossiers/return", Step: sv.sendFinished, Wake: wake, Rest: rest, Retry: retry},
 				{Name: "dossiers/steps", Do: sv.tellSteps, Every: idle, Wake: wake, Rest: rest, Retry: retry, Quiet: true},
 				{Name: "dossiers/questions", Do: sv.remindAskers, Every: idle, Quiet: true},
 			}

@@ -16,15 +16,21 @@ import (
 	"motcua/node/store/ledger"
 )
 
-// grace is how long finished work stays. Meanwhile its last step can be undone, or a report can be sent with a note.
+// grace is how long finished work stays. Meanwhile its last step can be undone, or it can be sent with a note.
 const grace = 20 * time.Second
 
-// returnFinished reports each child chain that has no step left, and returns when the next is due.
-func (sv *Service) returnFinished(ctx context.Context) (time.Duration, error) {
-	next := idle
+// sendFinished forwards or reports each chain that has no step at hand here, and returns when the next is due.
+func (sv *Service) sendFinished(ctx context.Context) (time.Duration, error) {
+	next, stayed := idle, map[digest.Digest]int64{}
 	rows, failed := sv.Store.LiveRows(string(ledger.BucketWork))
+	isElsewhere := sv.stepsElsewhere()
 	for _, r := range rows {
-		if r.Kind != store.RowChild || r.Step != "" || r.Unsigned {
+		finished := isElsewhere(r) || r.Kind == store.RowChild && r.Step == ""
+		if !finished || r.Unsigned {
+			continue
+		}
+		if sv.stayed[r.Chain] == r.Updated {
+			stayed[r.Chain] = r.Updated
 			continue
 		}
 
@@ -33,36 +39,71 @@ func (sv *Service) returnFinished(ctx context.Context) (time.Duration, error) {
 			next = min(next, grace-age)
 			continue
 		}
-		if err := ledger.UnlessDamaged(sv.report(ctx, r.Chain, r.Updated)); err != nil {
-			failed = cmp.Or(failed, fmt.Errorf("report chain %s: %w", r.Chain.Short(), err))
+
+		sent, err := sv.send(ctx, r)
+		if err := ledger.UnlessDamaged(err); err != nil {
+			failed = cmp.Or(failed, fmt.Errorf("send chain %s: %w", r.Chain.Short(), err))
+		} else if !sent && r.Step != "" {
+			stayed[r.Chain] = r.Updated
 		}
 	}
+
+	sv.stayed = stayed
 	return next, failed
 }
 
-func (sv *Service) report(ctx context.Context, chain digest.Digest, updated int64) error {
-	h, err := sv.Load("report", chain)
-	if err != nil || h.Row.Updated != updated || awaitsOfficer(h) {
-		return err
+// stepsElsewhere tells by a row alone whether another office may do its step. It reads each route once.
+func (sv *Service) stepsElsewhere() func(*store.Row) bool {
+	type routeID struct {
+		procedure string
+		version   uint32
+	}
+	routes := map[routeID][]directory.Step{}
+
+	return func(r *store.Row) bool {
+		if r.Elsewhere || r.Kind != store.RowRoot {
+			return r.Elsewhere
+		}
+
+		id := routeID{r.Procedure, r.ProcVersion}
+		if _, known := routes[id]; !known {
+			p, _ := sv.Catalogue.Procedure(r.Procedure, r.ProcVersion)
+			routes[id] = p.Route
+		}
+		return slices.ContainsFunc(routes[id], func(s directory.Step) bool { return s.ID == r.Step && s.Elsewhere() })
+	}
+}
+
+func (sv *Service) send(ctx context.Context, r *store.Row) (sent bool, _ error) {
+	h, err := sv.Load("send finished work", r.Chain)
+	if err != nil || h.Row.Updated != r.Updated || awaitsOfficer(h) {
+		return false, err
 	}
 
-	e, err := dossier.Record(action.Reported, h.State, h.Plan, sv.System(), "")
-	if _, refused := errors.AsType[*dossier.Rule](err); refused {
-		return nil // it is a consultation, or is being stopped
+	b, add := &ledger.Batch{Held: h}, sv.report
+	if r.Step != "" {
+		add = sv.Forward
 	}
-	if err != nil {
-		return err
+	if added, err := add(ctx, b); !added || err != nil {
+		return false, err
 	}
 
-	b := &ledger.Batch{Held: h}
-	if err := sv.Add(ctx, b, e); err != nil {
-		return err
-	}
 	_, err = sv.Commit(ctx, b.Change)
 	if directory.CodeOf(err) == directory.Conflict {
-		return nil // an officer was faster, and that event starts another pass
+		return true, nil // an officer was faster, and that event starts another pass
 	}
-	return err
+	return true, err
+}
+
+func (sv *Service) report(ctx context.Context, b *ledger.Batch) (added bool, _ error) {
+	e, err := dossier.Record(action.Reported, b.State, b.Plan, sv.System(), "")
+	if _, refused := errors.AsType[*dossier.Rule](err); refused {
+		return false, nil // it is a consultation, or is being stopped
+	}
+	if err != nil {
+		return false, err
+	}
+	return true, sv.Add(ctx, b, e)
 }
 
 // awaitsOfficer tells whether a chain lacks a signature, an entry in a register or the replacement of a recalled

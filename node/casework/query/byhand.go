@@ -40,16 +40,29 @@ func (v *Dossier) deliverPaper() {
 	}
 }
 
-// deliverScans rules out the electronic delivery of a result that has come by letter and was only scanned. No mark
-// says so: it is not this office's to sign.
+// deliverScans rules out the electronic delivery of a result that has come by letter, unless its sender has signed it
+// digitally. No mark says so: it is not this office's to sign.
 func (dk *Desk) deliverScans(ctx context.Context, v *Dossier, d ledger.Tree) {
 	if len(v.Exchanges) == 0 || v.IsChild || v.Status.Ended() {
 		return
 	}
 
-	for _, f := range d.ValidResults() {
-		if signed, err := attachment.IsSigned(ctx, dk.Blobs, f); err == nil && !signed {
-			v.Terms.Delivery = v.Terms.Delivery.Without(dossier.Electronic)
+	states := []dossier.State{d.Root}
+	for _, chain := range d.Kids {
+		kid, _ := dossier.Replay(chain) // the tree has replayed it
+		states = append(states, kid)
+	}
+
+	for _, s := range states {
+		for _, is := range s.Issues {
+			by := attachment.Signers{Body: attachment.SenderOf(&s, is.Ref), AnyOfficial: true}
+			isScan := func(f dossier.Attachment) bool {
+				signed, _ := dk.Signatures.IsSigned(ctx, f, by) // in doubt, the desk hands it out
+				return !signed
+			}
+			if by.Body != "" && is.Amended.IsZero() && slices.ContainsFunc(is.Files, isScan) {
+				v.Terms.Delivery = v.Terms.Delivery.Without(dossier.Electronic)
+			}
 		}
 	}
 }

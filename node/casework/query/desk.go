@@ -11,6 +11,7 @@ import (
 	"motcua/directory"
 	"motcua/node/account"
 	"motcua/node/account/apikey"
+	"motcua/node/casework/attachment"
 	"motcua/node/casework/notify"
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
@@ -29,11 +30,12 @@ import (
 // Desk shows staff one dossier with its papers and letters, and records each look.
 type Desk struct {
 	*env.Env
-	Ledger   *ledger.Ledger
-	Looks    *ledger.Looks
-	Sendings *Sendings
-	Sheets   *Sheets
-	Mender   interface {
+	Ledger     *ledger.Ledger
+	Looks      *ledger.Looks
+	Sendings   *Sendings
+	Sheets     *Sheets
+	Signatures attachment.Signatures
+	Mender     interface {
 		Mark(context.Context, []overview.File) error
 		OpenWhole(context.Context, dossier.Attachment) (io.ReadCloser, error)
 	}
@@ -263,7 +265,7 @@ func (dk *Desk) turnToChild(v *Dossier, d ledger.Tree, row store.Row, actor dire
 			_, own := dossier.IssueOf(child.Issues, f.Blob)
 			return own
 		})
-		v.Results = append(v.Results, SafeNames(overview.Results(d.MarkPrints(d.Recalled.Mark(child.Issues))))...)
+		v.Results = append(v.Results, SafeNames(overview.Results(d.MarkPrints(d.AsKnown(child.Issues))))...)
 		v.putDecision(child)
 
 		plan := d.Plan.Asked(child)

@@ -18,7 +18,7 @@ func resultsOf(d ledger.Tree) (out []overview.File) {
 	several := decidesSeveral(d.Plan.Procedure)
 	for _, issue := range d.MarkPrints(d.Issues()) {
 		for _, f := range overview.Results([]dossier.Issue{issue}) {
-			if several && (f.Requirement == "" || f.OnPaper()) {
+			if several && (f.Requirement == "" || f.OfSheet()) {
 				f.Requirement += stepMark + issue.Step
 			}
 			out = append(out, f)

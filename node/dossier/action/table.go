@@ -42,7 +42,7 @@ var table = []Entry{
 	},
 	{
 		Kind: Requested, Event: "requested", Name: "forward", On: Root | Nesting, Group: Route, Place: InProgress,
-		Roles: roles{specialist, desk, signatory}, ByNode: true, // what was sent back, once it can go on
+		Roles: roles{specialist, desk, signatory}, ByNode: true, // finished work, and what was sent back
 		Needs:  []Need{ClockRuns, Admitted, MayForward, RouteFree, SameProcedure, StepElsewhere},
 		Form:   Form{Fields: []Field{Note}, Text: "note", Lead: true},
 		Detail: ToOffice,

@@ -66,12 +66,13 @@ func (s *Signed) Confirm(k signedqr.Keys) {
 func CheckSigned(file []byte, t pades.Trust, now time.Time) (s Signed, err error) {
 	s.Signatures, err = pades.Check(file, t, now)
 	var official pades.Signature
-	for _, x := range s.Signatures {
+	for i, x := range s.Signatures {
 		office, rest, _ := strings.Cut(x.Mark, " ")
 		switch ref, word, _ := strings.Cut(rest, " "); {
 		case len(ref) != dossier.RefLength:
 		case s.Ref == "": // the first counts: no later signer makes it another result
-			s.Office, s.Ref, s.Unsealed, official = directory.OfficeCode(office), ref, true, x
+			isCopy := i == 0 && x.Announces(x) // of a sheet that is signed by hand; the office signs it alone
+			s.Office, s.Ref, s.Unsealed, official = directory.OfficeCode(office), ref, !isCopy, x
 			s.claim = signedqr.Vouched{
 				Office: s.Office, Ref: ref, Word: word, Signers: x.Signers(), At: x.At,
 				Stamped: x.Stamped && !x.SHA1Stamp,

@@ -28,8 +28,11 @@ type File struct {
 	Unsigned bool `cbor:"-"`
 }
 
-// OnPaper tells that the file of a result is not its original.
+// OnPaper tells that the file of a result cannot take the place of its original.
 func (f File) OnPaper() bool { return dossier.Attachment{Requirement: f.Requirement}.OnPaper() }
+
+// OfSheet tells that the original of a result is a sheet of paper.
+func (f File) OfSheet() bool { return dossier.Attachment{Requirement: f.Requirement}.OfSheet() }
 
 // AwaitsSignature is that of the file's result.
 func (f File) AwaitsSignature() bool {

@@ -9,6 +9,7 @@ import (
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/account/apikey"
+	"motcua/node/casework/inbox"
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
 	"motcua/node/dossier/certentry"
@@ -47,6 +48,10 @@ func (p *page) event(t *store.Tx, entry store.FeedEntry) (e cloudevent.Event, vi
 		err = p.putDestroyed(&e, t, entry.Chain)
 		return e, p.mayConcern(t, entry.Chain), err
 	}
+	if entry.Changed() {
+		visible, err = p.putWaiting(&e, t, entry.Chain)
+		return e, visible, err
+	}
 	h, err := p.history(t, entry.Chain)
 	if err != nil {
 		if _, destroyed, _ := t.Grave(t.Feed().RootOf(entry.Chain)); destroyed {
@@ -73,6 +78,23 @@ func (p *page) event(t *store.Tx, entry store.FeedEntry) (e cloudevent.Event, vi
 		e.Subject, p.shown[h.Root.Chain] = h.Root.Chain.String(), h.Changed()
 	}
 	return e, true, err
+}
+
+// putWaiting tells of a filing that waits at the centre for this office. It is false for any other dossier.
+func (p *page) putWaiting(e *cloudevent.Event, t *store.Tx, chain digest.Digest) (visible bool, _ error) {
+	row, waits, err := inbox.Announced(t, chain)
+	procedure, _ := p.Catalogue.Procedure(row.Procedure, row.ProcVersion)
+	if !waits || !p.key.Covers(procedure.Field) {
+		return false, ledger.UnlessDamaged(err)
+	}
+
+	e.ID, e.Subject = chain.String(), chain.String()
+	e.Type, e.Time = cloudevent.HandedIn, timeOf(row.Updated)
+	e.Data = &cloudevent.Facts{
+		Chain: e.Subject, Office: row.Holder, Submission: row.Alias, Procedure: row.Procedure, ProcVersion: row.ProcVersion,
+		Field: procedure.Field, Status: row.Status, Phase: string(ledger.RowSummary(&row).Phase),
+	}
+	return true, nil
 }
 
 // putDestroyed tells what the grave of a dossier has kept. That names no person.

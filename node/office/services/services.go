@@ -85,6 +85,7 @@ func Declare(o *office.Office, ocr textlayer.Finder) *Services {
 		backup.Module(),
 		(&progress.Service{
 			Ledger: &o.Ledger, Asker: &o.Asker, Add: o.Acts.Add, Commit: o.Post.Commit, CallOff: o.Endings.Watch().Step,
+			Forward: o.Acts.ForwardFinished,
 		}).Module(),
 		entered.Module(o.Env),
 		(&entered.Memory{Env: o.Env, Asker: &o.Asker}).KeptModule(),

@@ -5,7 +5,8 @@
 //   - [Queue] lists what waits for a decision, signs many proposals at once, or sends one back. It also lists
 //     what waits for the records clerk, and issues that. A [Direct] result is signed without a proposal.
 //
-// A memo to another office takes the same way: see [Case.IsMemo]. The commit that issues it also sends it.
+// A memo to another office takes the same way: see [Case.IsMemo]. The commit that issues it also sends it,
+// unless it waits for the pen: see [Drafts.UnsentMemo].
 //
 // # What it promises
 //

@@ -18,6 +18,7 @@ import (
 	"motcua/node/dossier/action"
 	"motcua/node/dossier/form"
 	"motcua/node/dossier/label"
+	"motcua/node/result"
 	"motcua/node/result/outgoing"
 	"motcua/node/store"
 	"motcua/node/store/blob"
@@ -36,6 +37,7 @@ type Drafts struct {
 	Templates *Templates
 	Outgoing  *outgoing.Register
 	Persons   *personfact.Finder
+	Issuer    *result.Issuer
 	Acts      interface {
 		Add(context.Context, *ledger.Batch, dossier.Event) error
 	}

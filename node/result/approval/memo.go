@@ -123,7 +123,14 @@ func (ds *Drafts) addMemo(ctx context.Context, b *ledger.Batch, d decision, docu
 	if err := ds.Acts.Add(ctx, b, e); err != nil {
 		return err
 	}
-	if d.reports {
+	if m.IsPrint() && d.Plan.WithoutNode[m.To] == "" && ds.Issuer.SignsCopies(ctx) {
+		return nil // see [Drafts.SendMemo]
+	}
+	return ds.send(ctx, b, d.Case, by, m)
+}
+
+func (ds *Drafts) send(ctx context.Context, b *ledger.Batch, c *Case, by dossier.Act, m dossier.Memo) error {
+	if c.reports {
 		return ds.report(ctx, b, by)
 	}
 	return ds.Memos.Send(ctx, b, by, m)
@@ -175,4 +182,16 @@ func (ds *Drafts) adoptDraft(c *Case) error {
 		}
 	}
 	return err
+}
+
+// HasMemoDraft tells whether somebody has begun a memo for the step at hand.
+func (ds *Drafts) HasMemoDraft(h ledger.Held) (bool, error) {
+	c := &Case{Held: h}
+	if ds.findMemo(c) != nil {
+		return false, nil
+	}
+
+	err := ds.readProposal(c)
+	c.judgeProposal()
+	return c.Proposal.Stage != Missing, err
 }

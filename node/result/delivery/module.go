@@ -32,8 +32,9 @@ func (rs *Returns) Module() module.Module {
 			warningsTopic: peer.Serving(rs.tellWarnings),
 		},
 		Messages: map[string]ledger.Reader{
-			HandedTopic:  ledger.Reading(rs.TakeHanded),
-			arrivedTopic: ledger.Reading(rs.takeArrived),
+			HandedTopic:     ledger.Reading(rs.TakeHanded),
+			arrivedTopic:    ledger.Reading(rs.takeArrived),
+			downloadedTopic: ledger.Reading(rs.takeDownloaded),
 		},
 		Tables: []lifecycle.Table{
 			{

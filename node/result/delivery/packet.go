@@ -285,10 +285,10 @@ func (rs *Returns) record(ctx context.Context, tree ledger.Tree, m Handed) (_ le
 	switch offer, ready := offerOf(tree); {
 	case len(m.Parts) > 0 && partsOf(tree, m.Parts...).result() == m.Result:
 		for _, step := range m.Parts {
-			add(dossier.ReturnPartElsewhere(b.State, rs.System(), step, m.Unpaid))
+			add(dossier.ReturnPartElsewhere(b.State, rs.System(), step, dossier.AtDesk, m.Unpaid))
 		}
 	case ready && len(m.Parts)+len(offer.Parts) == 0 && (offer.result() == m.Result || whole.result() == m.Result):
-		add(dossier.ReturnElsewhere(b.State, b.Plan, rs.System(), m.Unpaid))
+		add(dossier.ReturnElsewhere(b.State, b.Plan, rs.System(), dossier.AtDesk, m.Unpaid))
 	}
 	return b.Change, err
 }

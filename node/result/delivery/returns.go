@@ -25,11 +25,12 @@ import (
 
 // The topics of messages and questions.
 const (
-	WishTopic     = "delivery/wish"
-	PacketTopic   = "delivery/packet"
-	HandedTopic   = "delivery/handed"
-	ReturnedTopic = "delivery/returned"
-	arrivedTopic  = "delivery/arrived"
+	WishTopic       = "delivery/wish"
+	PacketTopic     = "delivery/packet"
+	HandedTopic     = "delivery/handed"
+	ReturnedTopic   = "delivery/returned"
+	arrivedTopic    = "delivery/arrived"
+	downloadedTopic = "delivery/downloaded"
 )
 
 // Post commits changes, with their messages to other offices.
@@ -53,6 +54,7 @@ type Returns struct {
 	}
 	Portal interface {
 		MyDossier(ctx context.Context, c env.Citizen, code string) (query.Dossier, error)
+		ReturnsByDownload(context.Context, ledger.Tree, digest.Digest) (bool, error)
 		ServeTrack(replication.Name, peer.Question) (peer.Answer, error)
 		Track(ctx context.Context, code, lastFour string) (query.Track, error)
 	}

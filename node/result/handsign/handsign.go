@@ -1,5 +1,7 @@
 // Package handsign keeps the pile of what is signed with a pen. It lists and prints results, and records in their
 // chains that their sheets are signed and stamped. It also lists each [Paper] until somebody confirms that.
+//
+// An office that has a key signs the scan of a sheet digitally. That copy goes to the next office and the applicant.
 package handsign
 
 import (
@@ -22,6 +24,7 @@ import (
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
 	"motcua/node/dossier/form"
+	"motcua/node/dossier/terms"
 	"motcua/node/result/approval"
 	"motcua/node/result/registry"
 	"motcua/node/store"
@@ -40,14 +43,27 @@ type Sheet struct {
 	Files   []dossier.Attachment // that are to be signed; at least one
 	Decided dossier.Event        // its actor signs, or has recorded what a ministry issued
 	Entry   string               // cites the entry of a ministry's paper, "" for the office's own
+	// IsItself tells that no copy takes its place: it is a ministry's form, or its procedure gives nothing online.
+	IsItself bool
+	// Travels tells that it must go to another office, or be fetched by an applicant who wished otherwise.
+	Travels bool
 }
 
-func sheetOf(h ledger.Held, is dossier.Issue) (Sheet, bool) {
-	files := slices.DeleteFunc(slices.Clone(is.Files), func(a dossier.Attachment) bool { return !a.OnPaper() })
+// WantsCopy tells whether the office's copy would spare somebody a journey.
+func (s Sheet) WantsCopy() bool { return s.Travels && !s.IsItself }
+
+func (sv Service) sheetOf(h ledger.Held, is dossier.Issue) (Sheet, bool) {
+	files := slices.DeleteFunc(slices.Clone(is.Files), func(a dossier.Attachment) bool { return !a.OfSheet() })
 	s := Sheet{Row: h.Row, Ref: is.Ref, Files: files, Decided: h.Chain[is.Seq].Event}
 	if entry, entered := dossier.EntryOf(h.State, is.Step); entered && h.Plan.Registers(h.State, is) {
 		s.Entry = entry.Reference()
 	}
+
+	ways := sv.Routes.Terms(h.Plan.Procedure, terms.Recorded(h.Root)).Delivery.Ways
+	s.IsItself = h.Plan.Registers(h.State, is) || len(ways) > 0 && !slices.Contains(ways, dossier.Electronic)
+
+	wish := dossier.DeliveryOf(h.Root)
+	s.Travels = !wish.Original && (h.State.IsChild || wish.Desk != "" || wish.Method == dossier.Electronic)
 	return s, len(files) > 0
 }
 
@@ -98,7 +114,7 @@ func (sv Service) Pile(a directory.Account, wanted func(Sheet) bool) (out []Shee
 			return nil, err
 		}
 		for _, is := range h.State.Issues {
-			if s, _ := sheetOf(h, is); is.AwaitsSignature() && wanted(s) {
+			if s, _ := sv.sheetOf(h, is); is.AwaitsSignature() && wanted(s) {
 				out = append(out, s)
 			}
 		}
@@ -176,6 +192,9 @@ func bindPages(to *pdf.Binder, turn *workpool.Turn, file []byte) error {
 	return err
 }
 
+// MemoRef is the reference of the sheet of a memo that waits to be sent.
+const MemoRef = "memo"
+
 // Load finds a sheet that the actor may confirm or scan, with its chain.
 func (sv Service) Load(a directory.Account, chain digest.Digest, ref string) (Sheet, ledger.Held, error) {
 	const op = "sign by hand"
@@ -187,20 +206,23 @@ func (sv Service) Load(a directory.Account, chain digest.Digest, ref string) (Sh
 		return Sheet{}, h, directory.Errorf(op, directory.Denied, "this is for a signatory, the desk or a records clerk")
 	}
 
+	if m, waits := sv.UnsentMemo(h); waits && ref == MemoRef {
+		return Sheet{Row: h.Row, Ref: ref, Files: m.Files[:1], Decided: m.Event, Travels: true}, h, nil
+	}
 	for _, is := range h.State.Issues {
-		if s, onPaper := sheetOf(h, is); onPaper && is.Ref == ref {
+		if s, onPaper := sv.sheetOf(h, is); onPaper && is.Ref == ref {
 			return s, h, nil
 		}
 	}
 	return Sheet{}, h, env.AsNotFound(op, store.ErrNotFound)
 }
 
-// Confirm records that a sheet is signed and stamped. A scan, which may be nil, becomes the file of the result. The
-// same token has no second effect.
+// Confirm records that a sheet is signed and stamped. A scan, which may be nil, becomes the file of the result. A
+// memo is sent. The same token has no second effect.
 func (sv Service) Confirm(
 	ctx context.Context, a directory.Account, chain digest.Digest, ref string, upload *blob.Upload, token string,
 ) error {
-	token = ledger.ActToken("by-hand/"+ref, token)
+	token = ledger.ActToken("by-hand/"+chain.Short()+ref, token)
 	_, err := sv.Ledger.OnlyOnce(token, func() (string, error) {
 		s, h, err := sv.Load(a, chain, ref)
 		if err != nil {
@@ -210,19 +232,16 @@ func (sv Service) Confirm(
 			return "", form.Wrong("", "replacement.denied")
 		}
 
-		file, err := sv.keepScan(ctx, h, s, upload) // after a failure below, a sweep removes it
-		if err != nil {
-			return "", err
-		}
-		e, err := dossier.ConfirmSigned(h.State, sv.actOf(a, h), ref, file)
+		file, err := sv.keepScan(ctx, a, h, s, upload) // after a failure below, a sweep removes it
 		if err != nil {
 			return "", err
 		}
 
-		b := &ledger.Batch{Held: h, Change: ledger.Change{Token: token, Answer: "done"}}
-		if err := sv.Acts.Add(ctx, b, e); err != nil {
+		b := &ledger.Batch{Held: h}
+		if err := sv.record(ctx, b, sv.actOf(a, h), ref, file); err != nil {
 			return "", err
 		}
+		b.Change.Token, b.Change.Answer = token, "done"
 		return sv.Post.Commit(ctx, b.Change)
 	})
 	return err
@@ -236,23 +255,17 @@ func (sv Service) actOf(a directory.Account, h ledger.Held) dossier.Act {
 	return by
 }
 
-// keepScan stores a scan under the name of its document. It returns nil for none.
-func (sv Service) keepScan(ctx context.Context, h ledger.Held, s Sheet, u *blob.Upload) (*dossier.Attachment, error) {
-	if u == nil {
-		return nil, nil
+func (sv Service) record(
+	ctx context.Context, b *ledger.Batch, by dossier.Act, ref string, scan *dossier.Attachment,
+) error {
+	if ref == MemoRef {
+		b.Change.Also(func(t *store.Tx) error { return papers.Delete(t, Paper{Chain: b.State.Chain}.Ref()) })
+		return sv.SendMemo(ctx, b, by, scan)
 	}
 
-	f, err := sv.Blobs.PutPaper(ctx, u.Body, approval.MaxFile)
+	e, err := dossier.ConfirmSigned(b.State, by, ref, scan)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	isPrint := f.MediaType == blob.PDF && slices.ContainsFunc(h.State.Results, func(a dossier.Attachment) bool {
-		return a.Requirement == dossier.PaperPrint && a.Plain == f.Plain
-	})
-	if isPrint || !slices.Contains([]string{blob.PDF, blob.JPEG, blob.PNG}, f.MediaType) {
-		return nil, form.Wrong("file", "by_hand.need_scan")
-	}
-
-	f.Name = env.FileName(s.Title(), f.MediaType)
-	return &f, nil
+	return sv.Acts.Add(ctx, b, e)
 }

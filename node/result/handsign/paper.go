@@ -17,8 +17,8 @@ import (
 	"motcua/node/store/module"
 )
 
-// Paper is a letter or a memorandum that waits for the head's pen. Unlike a result, it holds no dossier up, so no
-// event tells of its signature. Keys are append only.
+// Paper is a letter or a memorandum that waits for the head's pen. No event tells of its signature, unless it is a
+// memo that is sent only then. Keys are append only.
 type Paper struct {
 	Chain  digest.Digest `cbor:"1,keyasint"`
 	At     int64         `cbor:"2,keyasint"` // Unix milliseconds
@@ -26,7 +26,8 @@ type Paper struct {
 	Memo   digest.Digest `cbor:"4,keyasint,omitzero"`  // its file
 	N      int           `cbor:"5,keyasint,omitempty"` // counts the chain's letters to outside bodies, from 1
 
-	Row store.Row `cbor:"-"`
+	Row    store.Row `cbor:"-"`
+	Unsent bool      `cbor:"-"` // its dossier goes on when it is confirmed
 }
 
 // papers are by [Paper.Ref].
@@ -75,7 +76,7 @@ func Follow(c *ledger.Change, before, next *dossier.State, e dossier.Event) {
 			return
 		}
 		memo, err := dossier.BodyOf[dossier.Memo](e)
-		if err != nil || len(memo.Files) == 0 || memo.Files[0].Requirement != dossier.MemoPrint {
+		if err != nil || !memo.IsPrint() {
 			return
 		}
 		p.Memo = memo.Files[0].Blob
@@ -140,15 +141,31 @@ func (sv Service) Papers(a directory.Account, chain digest.Digest) (out []Paper,
 	if err != nil {
 		return nil, fmt.Errorf("list the letters to sign: %w", err)
 	}
+
+	for i, p := range out {
+		if !p.Memo.IsZero() {
+			_, _, err := sv.Load(a, p.Chain, MemoRef)
+			out[i].Unsent = err == nil
+		}
+	}
 	return out, nil
 }
 
-// ConfirmPapers takes those with some references out of the pile, and counts them.
-func (sv Service) ConfirmPapers(ctx context.Context, a directory.Account, refs []string) (int, error) {
+// ConfirmPapers takes those with some references out of the pile, and counts them. It sends the memos that wait.
+func (sv Service) ConfirmPapers(ctx context.Context, a directory.Account, refs []string, token string) (int, error) {
 	all, err := sv.Papers(a, digest.Digest{})
 	all = slices.DeleteFunc(all, func(p Paper) bool { return !slices.Contains(refs, p.Ref()) })
 	if err != nil || len(all) == 0 {
 		return 0, err
+	}
+
+	for _, p := range all {
+		if !p.Unsent {
+			continue
+		}
+		if err := sv.Confirm(ctx, a, p.Chain, MemoRef, nil, token); err != nil {
+			return 0, err
+		}
 	}
 
 	return len(all), sv.Store.Update(ctx, func(t *store.Tx) error {

@@ -107,20 +107,27 @@ func asCounted(s dossier.State, pl *dossier.Plan, books certentry.Progress, figu
 
 // paper is what the chains of a dossier have on paper.
 type paper struct {
-	result     bool // is signed by hand
-	letter     bool // to another office or a body, or a memo that is signed by hand
+	result     bool // is signed by hand, and no copy takes its place
+	letter     bool // to another office or a body, or such a memo
 	supplement bool // was brought to the desk
 }
 
 func paperIn(d *Tree) (found paper) {
-	for _, e := range slices.Concat(append(slices.Collect(maps.Values(d.Kids)), d.Chain)...) {
+	chains := append(slices.Collect(maps.Values(d.Kids)), d.Chain)
+	var printed, memoPrinted bool
+	for _, e := range slices.Concat(chains...) {
 		found.letter = found.letter || e.Event.Kind == action.Referred
 		found.supplement = found.supplement || e.Event.Kind == action.Supplemented && e.Event.Actor.Account != ""
 		for _, file := range dossier.AttachmentsOf(e) {
-			found.result = found.result || file.OnPaper()
-			found.letter = found.letter || file.Requirement == dossier.MemoPrint
+			printed = printed || file.OnPaper()
+			memoPrinted = memoPrinted || file.Requirement == dossier.MemoPrint
 		}
 	}
+
+	// The office's copy may have taken the place of a print.
+	lacksCopy := func(is dossier.Issue) bool { return slices.ContainsFunc(is.Files, dossier.Attachment.OnPaper) }
+	found.result = printed && slices.ContainsFunc(d.Issues(), lacksCopy)
+	found.letter = found.letter || memoPrinted && slices.ContainsFunc(MemosInForce(chains), Memo.IsPrint)
 	return found
 }
 

@@ -24,7 +24,16 @@ func (d Tree) Issues() []dossier.Issue {
 			}
 		}
 	}
-	return d.Recalled.Mark(out)
+	return d.AsKnown(out)
+}
+
+// AsKnown adds to some results what other chains say: their recall, and the wish for the original.
+func (d Tree) AsKnown(issues []dossier.Issue) []dossier.Issue {
+	issues = slices.Clone(issues)
+	for i, is := range issues {
+		issues[i] = d.Root.AsWished(is)
+	}
+	return d.Recalled.Mark(issues)
 }
 
 // ValidResults are the [Tree.Results] that were neither corrected nor recalled.

@@ -55,8 +55,17 @@ func MemosInForce(chains [][]dossier.Signed) (out []Memo) {
 			continue
 		}
 		m, _ := dossier.BodyOf[dossier.Memo](e.Event) // it was verified when it was stored
+		printed := slices.IndexFunc(out, func(old Memo) bool {
+			return old.Event.Chain == e.Event.Chain && old.Opinion.Number == m.Opinion.Number
+		})
+		if m.IsCopy() && printed >= 0 {
+			out[printed].Files = m.Files
+			continue
+		}
+
 		out = slices.DeleteFunc(out, func(old Memo) bool {
-			return m.Step != "" && old.Step == m.Step && old.Event.Office == e.Event.Office
+			sameAuthor := old.Event.Chain == e.Event.Chain || m.Step != "" && old.Event.Office == e.Event.Office
+			return sameAuthor && old.Step == m.Step
 		})
 		out = append(out, Memo{m, e.Event})
 	}

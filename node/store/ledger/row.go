@@ -105,7 +105,7 @@ func (l *Ledger) ChildRow(root dossier.State, c dossier.Child, child dossier.Sta
 	}
 
 	markUnsigned(&r, child)
-	signedHere := summary.Phase == status.Reported && slices.ContainsFunc(child.Issues, dossier.Issue.IsSignedPaper)
+	signedHere := summary.Phase == status.Reported && slices.ContainsFunc(child.Issues, root.OwesPaper)
 	if signedHere && dossier.ReturnDesk(&root) != r.Holder {
 		addTerm(&r, string(PaperToSend))
 	}

@@ -67,6 +67,7 @@ func (n *Node) Open(c directory.OfficeCode) {
 		cfg.Carrier = n.Province.Post
 	}
 	n.Office = office.New(cfg)
+	AcceptMark(n.Office)
 	n.ConfirmedAtOnce = confirmedAtOnce(services.Declare(n.Office, nil).Behalf)
 	n.SecondOfficer.Set(n.ConfirmedAtOnce)
 	Must(n.Province.T, migration.Run(context.Background(), n.Office, n.Dir))

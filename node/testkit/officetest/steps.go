@@ -2,6 +2,7 @@ package officetest
 
 import (
 	"bytes"
+	"context"
 	"net/url"
 	"slices"
 	"time"
@@ -18,7 +19,7 @@ import (
 	"motcua/node/store/ledger"
 )
 
-// PDF is a small file that is taken as a paper. It looks signed, so as a result it needs no signature by hand.
+// PDF is a small file that is taken as a paper. It has the [SignedMark], so as a result it needs no signature by hand.
 var PDF = []byte("%PDF-1.7\n% /ByteRange\n1 0 obj\n<<>>\nendobj\ntrailer\n<<>>\n%%EOF\n")
 
 // Submit hands in at an office for Commune and returns the submission code.
@@ -263,4 +264,22 @@ func (p *Province) HandOver(from, to directory.OfficeCode) {
 	for range 2 { // the second time there is nothing left
 		Must(p.T, n.Giver.GiveAll(p.T.Context()))
 	}
+}
+
+// EnterAlone records an entry in a ministry's register without its result, as during a posting or by release 0.7.
+func EnterAlone(
+	ctx context.Context, o *office.Office, actor directory.Account, chain digest.Digest, entry dossier.Registered,
+	file *blob.Upload,
+) error {
+	acts := office.Batches{Acts: &o.Acts}
+	return acts.Do(ctx, actor, action.Registered, chain, "", func(b *ledger.Batch, by dossier.Act) (err error) {
+		if entry.File, err = acts.Seal(ctx, *file); err != nil {
+			return err
+		}
+		e, err := dossier.RecordEntry(b.State, b.Plan, by, entry)
+		if err != nil {
+			return err
+		}
+		return acts.Add(ctx, b, e)
+	})
 }

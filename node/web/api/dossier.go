@@ -98,7 +98,7 @@ type dossierFile struct {
 	Here        bool          `json:"available" doc:"Its bytes are on this node."`
 	Scan        *scanFacts    `json:"scan,omitempty" doc:"Of a document that the office has digitised."`
 	Reference   string        `json:"reference,omitempty" doc:"Of a result. Events have it as result and amends."`
-	Paper       string        `json:"paper,omitempty" doc:"Of a result whose original is on paper: print or scan."`
+	Paper       string        `json:"paper,omitempty" doc:"Of a result whose original is on paper: print, scan, or a valid copy."`
 	Amended     *amendment    `json:"amended,omitempty" doc:"Of a result that does not hold any more."`
 }
 
@@ -278,7 +278,7 @@ func (c *call) personOf(a dossier.Applicant) person {
 
 func (c *call) fileOf(f overview.File) dossierFile {
 	paper := ""
-	if f.OnPaper() {
+	if f.OfSheet() {
 		_, paper, _ = strings.Cut(f.Requirement, ":")
 		f.Requirement = ""
 	}

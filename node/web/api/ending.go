@@ -33,18 +33,21 @@ func (x *actCall) reopen(in reopenInput) error {
 }
 
 type deliveryChoice struct {
-	Method  string `json:"method" enum:"desk,post,electronic"`
-	Desk    string `json:"desk,omitempty" doc:"The code of the office, where it is collected at another."`
-	Address string `json:"address,omitempty" doc:"Required for the post."`
+	Method   string `json:"method" enum:"desk,post,electronic"`
+	Desk     string `json:"desk,omitempty" doc:"The code of the office, where it is collected at another."`
+	Address  string `json:"address,omitempty" doc:"Required for the post."`
+	Original bool   `json:"original,omitempty" doc:"The sheet that is signed by hand is wanted, besides its copy."`
 }
 
 func (c *call) deliveryOf(v query.Dossier) deliveryChoice {
 	d := v.Delivery.Wished(v.Applicant, v.Intake)
-	return deliveryChoice{d.Method, d.Desk, c.private(d.Address)}
+	return deliveryChoice{d.Method, d.Desk, c.private(d.Address), d.Original}
 }
 
 func (x *actCall) chooseDelivery(in deliveryChoice) error {
-	d := dossier.Delivery{Method: in.Method, Desk: input.Code(in.Desk), Address: input.Line(in.Address)}
+	d := dossier.Delivery{
+		Method: in.Method, Desk: input.Code(in.Desk), Address: input.Line(in.Address), Original: in.Original,
+	}
 	return x.office.Returns.Choose(x.ctx, x.actor, x.chain, d, x.token)
 }
 

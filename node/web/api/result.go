@@ -56,8 +56,8 @@ func (x *actCall) undo(in undoInput) error {
 }
 
 type signedInput struct {
-	Reference string       `json:"reference" min:"1" doc:"That of the result."`
-	Scan      *namedUpload `json:"scan,omitempty" doc:"Of the signed sheet. It becomes the file of the result."`
+	Reference string       `json:"reference" min:"1" doc:"That of the result, or memo for a memorandum."`
+	Scan      *namedUpload `json:"scan,omitempty" doc:"Of the signed sheet. An office with a key signs it as a valid copy."`
 }
 
 func (s *service) addConfirmSigned() {

@@ -78,6 +78,8 @@ func PaperWords(l i18n.Lang, f overview.File) string {
 	switch {
 	case f.Requirement == dossier.MemoPrint:
 		return l.T("memo.is_print")
+	case f.Requirement == dossier.MemoCopy, f.Requirement == dossier.PaperCopy && f.Amended.IsZero():
+		return l.T("by_hand.is_copy")
 	case !f.OnPaper() || !f.Amended.IsZero():
 		return ""
 	case f.Unsigned:
@@ -124,7 +126,8 @@ func ResultRows(c *site.Request, v query.Dossier, link func(digest.Digest) strin
 	rows := FileRows(c, v.Results, link)
 	for i, f := range rows {
 		if rows[i].Worth.Warning = AmendedWords(c.Lang, f.File); f.Amended.IsZero() {
-			if !f.OnPaper() {
+			rows[i].Worth.Checks = !f.OnPaper()
+			if !f.OfSheet() {
 				rows[i].Worth.Proof = f.URL + "/proof"
 			}
 		} else if e := slices.IndexFunc(v.History, func(e overview.Event) bool {

@@ -7,6 +7,7 @@ type HandSigning struct {
 	Refs      []string // of the papers that are printed
 	Unprinted []string
 	Return    string // the chain whose return page follows; "" for the pile
+	ToPile    bool   // some papers want their scans, so it only leads to the pile
 }
 
 // Add adds a paper.

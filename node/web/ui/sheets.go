@@ -11,6 +11,7 @@ type FileStanding struct {
 	evidence.ToldSigned
 	Warning string // why it is void, or was not checked
 	Proof   string // the address of a result's slim proof, "" for none
+	Checks  bool   // the portal can verify it
 }
 
 // Print offers a sheet by its addresses: as PDF for A4, and for a roll and as a page where it has those.

@@ -19,7 +19,7 @@ const SourcePrefix = "urn:motcua:office:"
 // The types of events. That of an act is TypePrefix and the Event of its entry in package action.
 const (
 	TypePrefix = "vn.motcua.dossier."
-	HandedIn   = TypePrefix + "handed_in"    // a submission has reached the office
+	HandedIn   = TypePrefix + "handed_in"    // a submission has reached the office, or the centre for it
 	Destroyed  = TypePrefix + "destroyed"    // the dossier was destroyed by a recorded decision
 	Unreadable = "vn.motcua.feed.unreadable" // stands for an event of a dossier that the disk has damaged
 )

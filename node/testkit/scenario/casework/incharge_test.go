@@ -100,7 +100,7 @@ func TestAResultReturnsOnceItIsInItsRegister(t *testing.T) {
 
 	d := s.at(district).receives().approves().leavesIt(time.Hour).lists(ledger.BucketWork)
 	d.expects("entries to make", len(ot.MustOf(d.n.Registry.Waiting(d.Actor))), 1)
-	d.did(d.n.Registry.Record(d.ctx, d.Actor, d.Chain, dossier.Registered{Number: "12", Day: d.n.Today()}, nil, ""))
+	d.did(d.n.Registry.Issue(d.ctx, d.Actor, d.Chain, dossier.Registered{Number: "12", Day: d.n.Today()}, nil, ""))
 	d.leavesIt(time.Minute)
 	s.Offices[commune].Only(ledger.BucketReturn)
 }

@@ -31,7 +31,7 @@ func TestTheDecidingOfficeEntersAndTheApplicantGetsItsFile(t *testing.T) {
 	issued := append(bytes.Clone(ot.PDF), "\n% issued\n"...)
 	file := func() *blob.Upload { return &blob.Upload{Name: "gcn.pdf", Body: bytes.NewReader(issued)} }
 	entry := dossier.Registered{Number: "CS 01234", Day: district.Today()}
-	err := commune.Registry.Record(ctx, p.Officer(ot.Commune), root.State.Chain, entry, file(), "")
+	err := commune.Registry.Issue(ctx, p.Officer(ot.Commune), root.State.Chain, entry, file(), "")
 	if !ot.Forbidden(err, dossier.RuleNoRegister) {
 		t.Errorf("the office that does not decide enters: %v", err)
 	}
@@ -39,15 +39,14 @@ func TestTheDecidingOfficeEntersAndTheApplicantGetsItsFile(t *testing.T) {
 	waiting(commune, 0)
 	waiting(district, 1)
 	clerk := p.Staff("motcua", ot.District, directory.DeskOfficer)
-	if err := district.Registry.Record(ctx, clerk, asked.ID, entry, file(), ""); !ot.Forbidden(err, dossier.RuleRole) {
+	if err := district.Registry.Issue(ctx, clerk, asked.ID, entry, file(), ""); !ot.Forbidden(err, dossier.RuleRole) {
 		t.Errorf("the desk enters: %v", err)
 	}
 	for range 2 {
-		ot.Must(t, district.Registry.Record(ctx, head, asked.ID, entry, file(), "once"))
+		ot.Must(t, district.Registry.Issue(ctx, head, asked.ID, entry, file(), "once"))
 	}
 	waiting(district, 0)
-	ot.Must(t, district.Acts.Decide(ctx, head, asked.ID, dossier.Approved, "", file(), ""),
-		district.Acts.Report(ctx, head, asked.ID, "", ""))
+	ot.Must(t, district.Acts.Report(ctx, head, asked.ID, "", ""))
 	p.Carry()
 	v := ot.MustOf(commune.Desk.Dossier(ctx, p.Officer(ot.Commune), root.State.Chain))
 	if len(v.Entries) != 1 || v.Entries[0].Number != entry.Number || len(v.Results) != 1 {

@@ -115,6 +115,7 @@ func TestAKeyThatTheTaxOfficeDoesNotTakeSignsNoReceipt(t *testing.T) {
 	d := newDesk(t)
 	ca := trustmock.NewAuthority(trustmock.ECDSA(), d.Now)
 	d.Signing.Connect(ca.Program(ca.Issue("UBND", trustmock.ECDSA()).Slot(signer.Office)))
+	officetest.Trust(t, &d.Signing, ca)
 	if d.pay("26TAA 00000001"); d.Reporter.Work(t.Context()) == nil || d.today()[0].SignedAt > 0 {
 		t.Error("signed with ECDSA")
 	}

@@ -23,7 +23,7 @@ const birth = "1.001193"
 
 func (c *signingOffice) enter(chain digest.Digest) error {
 	file := &blob.Upload{Name: "khai-sinh.pdf", Body: bytes.NewReader(officetest.PDF)}
-	return c.Registry.Record(c.t.Context(), c.head, chain, dossier.Registered{Number: "9", Day: c.Today()}, file, "")
+	return officetest.EnterAlone(c.t.Context(), c.Office, c.head, chain, dossier.Registered{Number: "9", Day: c.Today()}, file)
 }
 
 func (c *signingOffice) correct(chain digest.Digest, change func(*dossier.Applicant)) {

@@ -144,7 +144,7 @@ func (c *signingOffice) approvedWith(file []byte) digest.Digest {
 func (c *signingOffice) approvedFromRegister(file []byte) digest.Digest {
 	chain := c.received(khanhhoa.TwoTiers, birth, "")
 	entry := dossier.Registered{Number: "9", Day: c.Today()}
-	must(c.t, c.Registry.Record(c.t.Context(), c.head, chain, entry, uploadOf(file), ""),
+	must(c.t, officetest.EnterAlone(c.t.Context(), c.Office, c.head, chain, entry, uploadOf(file)),
 		c.Acts.Decide(c.t.Context(), c.head, chain, dossier.Approved, "", nil, ""))
 	return chain
 }

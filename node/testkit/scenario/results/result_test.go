@@ -322,7 +322,7 @@ func TestNobodyElseGivesAResultInAnOfficesName(t *testing.T) {
 	_, file := s.reported()
 	s.Chart()
 	good, k := s.checked(ot.Island, file), s.ca.Issue("Công ty", trustmock.ECDSA())
-	if good.Verdict() != pades.Valid || !strings.Contains(good.Tell(i18n.EN).Standing, "confirms both") {
+	if good.Verdict() != pades.Valid || !strings.Contains(good.Tell(i18n.EN).Standing, "confirms that it has issued") {
 		t.Errorf("the office's own: %+v", good.Tell(i18n.EN).Verdict)
 	}
 	blank := ot.MustOf(s.district.Issuer.Preview(s.leader, result.Case{}, *typed("").Draft))

@@ -82,19 +82,29 @@ func (f deliveryForm) offers(method string) bool {
 // fields show what was typed, or else the delivery that holds.
 func (f deliveryForm) fields(c *site.Request, v url.Values) []ui.Field {
 	method, desk, address := v.Get("method"), v.Get("desk"), v.Get("address")
+	original := ui.Field{
+		Name: "original", Label: c.Lang.T("delivery.original"), Hint: c.Lang.T("delivery.original_how"),
+		Kind: ui.CheckField, Value: v.Get("original"), Optional: true,
+	}
 	if d := f.now.At(string(f.root)); len(v) == 0 {
+		if d.Original {
+			original.Value = "1"
+		}
 		if method, desk, address = cmp.Or(d.Method, dossier.AtDesk), d.Desk, cmp.Or(d.Address, f.address); desk != "" {
 			method = anotherDesk
 		}
 	}
 	root := c.Lookup.OfficeName(c, f.root)
 	fields := DeliveryFields(c.Lang, root, method, address, site.DeskOptions(c, f.root, desk))
+	fields = append(fields, original)
 
 	how := ui.Named(fields, "method")
 	how.Hint = c.In(f.allowed.Visit())
 	how.Options = slices.DeleteFunc(how.Options, func(o ui.Option) bool { return !f.offers(o.Value) })
 
-	unused := map[string]bool{"desk": !f.offers(anotherDesk), "address": !f.offers(dossier.ByPost)}
+	unused := map[string]bool{
+		"desk": !f.offers(anotherDesk), "address": !f.offers(dossier.ByPost), "original": f.allowed.OnlyHere(),
+	}
 	return slices.DeleteFunc(fields, func(field ui.Field) bool { return unused[field.Name] })
 }
 
@@ -115,6 +125,8 @@ func (f deliveryForm) read(l i18n.Lang, v url.Values) (d dossier.Delivery, fault
 	default:
 		unless(d.Method == dossier.AtDesk || d.Method == dossier.Electronic, "method", "fault.method")
 	}
+	d.Original = v.Get("original") != ""
+	unless(!d.Original || d.Method != dossier.Electronic, "method", "delivery.original_online")
 	unless(desk == d.Desk || desk == f.now.Desk, "method", "delivery.stray_desk")
 	return d, faults
 }
@@ -229,6 +241,9 @@ func (f deliveryForm) group(c *site.Request, change string) ui.Group {
 	}
 
 	way := strings.TrimSpace(deliveryWords(c, f.now, f.root) + "\n" + c.In(f.allowed.Visit()))
+	if f.now.Original {
+		way += "\n" + c.Lang.T("delivery.original")
+	}
 	row := ui.Row{Label: c.Lang.T("delivery.how"), Value: way}
 	return ui.Group{Title: c.Lang.T("delivery.title"), Change: change, Rows: []ui.Row{row}}
 }

@@ -95,6 +95,9 @@ func (h *myPages) dossierPage(c *site.Request, who env.Citizen, v query.Dossier)
 		Hours:  c.Lookup.ThisOffice(c).Hours,
 		Onward: onward(c, v), Rate: summary.Phase.Ended() && !summary.Phase.Replaced(),
 	}
+	out.RateNext = summary.Phase == status.Ready && slices.ContainsFunc(v.Results, func(f overview.File) bool {
+		return v.ReturnsByDownload(f.Blob)
+	})
 	out.Standing = withLateAdvice(c.Lang, present.StatusWords(c, summary), out.Due)
 	out.Faulted = faulted(out.Papers, v.Ask.Wants)
 

@@ -30,6 +30,7 @@ func (h *myPages) whileUnreachable(c *site.Request, s DossierSlot) error {
 	out.Evidence = ""
 	for i := range out.Results {
 		out.Results[i].Worth.Proof, out.Results[i].Reuse = "", ""
+		out.Results[i].Worth.Checks = false
 	}
 	if v.LacksForm() {
 		out.Groups, out.Onward.Again = nil, false

@@ -154,6 +154,7 @@ type Dossier struct {
 	Evidence                             string     // address of the file for outsiders, "" where there is none
 	Withdraw                             string     // address of the page to withdraw it, "" where that is not possible
 	Rate                                 bool       // it has ended: one may say how one was served
+	RateNext                             bool       // the download of the result ends it
 	Closed                               *ui.Closed // the office that answers for it, if that has closed
 
 	Prints    []ui.Print

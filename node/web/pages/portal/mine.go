@@ -2,6 +2,9 @@ package portal
 
 import (
 	"cmp"
+	"context"
+	"io"
+	"net/http"
 	"slices"
 	"sync"
 	"time"
@@ -18,6 +21,7 @@ import (
 	"motcua/node/dossier/letter"
 	"motcua/node/dossier/status"
 	"motcua/node/office"
+	"motcua/node/result/delivery"
 	"motcua/node/store/env"
 	"motcua/node/store/ledger"
 	"motcua/node/web/present"
@@ -32,6 +36,7 @@ type myPages struct {
 	carry    *carryPages
 	mandates *mandate.Access
 	portal   *query.Portal
+	returns  *delivery.Returns
 
 	slots *Slots
 }
@@ -250,7 +255,31 @@ func (h *myPages) file(c *site.Request, who env.Citizen) error {
 		return err
 	}
 	defer body.Close()
-	return site.SendFile(c, b, info, body)
+
+	sent := &countingReader{Reader: body}
+	if err := site.SendFile(c, b, info, sent); err != nil || sent.n < info.Size {
+		return err
+	}
+
+	// The browser has all, and may close the connection now.
+	http.NewResponseController(c.W).Flush()
+	ctx := context.WithoutCancel(c.R.Context())
+	if err := h.returns.Downloaded(ctx, who, c.R.PathValue("code"), b); err != nil {
+		c.Log.Warn("a download is not recorded", "err", err)
+	}
+	return nil
+}
+
+// countingReader tells whether a file was sent to its end.
+type countingReader struct {
+	io.Reader
+	n int64
+}
+
+func (r *countingReader) Read(b []byte) (int, error) {
+	n, err := r.Reader.Read(b)
+	r.n += int64(n)
+	return n, err
 }
 
 // unheard says what an applicant must know of his last reply, or of the question to it; "" for nothing.

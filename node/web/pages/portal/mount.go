@@ -108,7 +108,7 @@ func (f *Feature) mountDrafts(h *site.Host) {
 func (f *Feature) mountDossiers(h *site.Host, inSearch *catalogue.Feature) {
 	o, applicant := h.Office, h.Auth.Applicant
 	mine := &myPages{
-		drafts: &o.Drafts, carry: f.Carry, portal: &o.Portal,
+		drafts: &o.Drafts, carry: f.Carry, portal: &o.Portal, returns: &o.Returns,
 		auth: h.Auth, slots: f.Slots, mandates: &o.Whom.Access,
 	}
 	inSearch.Slots.Home.Add(mine.onHome)

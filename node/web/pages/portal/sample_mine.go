@@ -58,7 +58,7 @@ func sampleWallet(s *sampler.Sampler) {
 	l, office, earlier := s.Lang, sampler.Draft(s).Office, s.HoursAgo(200)
 	good := ui.Download{
 		Name: "trich-luc-125.pdf", Size: 91_000, URL: "/x/r1", Type: "PDF", Reuse: "/x/use",
-		Worth: ui.FileStanding{Proof: "/x/r1/proof"},
+		Worth: ui.FileStanding{Proof: "/x/r1/proof", Checks: true},
 	}
 	full := Wallet{
 		Results: []Result{

@@ -37,10 +37,12 @@ type HandPile struct {
 	ui.Form
 	Papers     []HandPiled
 	All        ui.HandSigning
-	Rest       string      // the address that prints all but the files which the problems name
-	Unattended string      // says what waits for signers on leave
-	Shown      ui.Warnings // only the IDs, each behind its line's reference
-	PIN        *ui.Field   // nil unless an electronic copy can be signed
+	Copies     bool           // some papers want their scans
+	ToCopy     ui.HandSigning // those of them that are printed together
+	Rest       string         // the address that prints all but the files which the problems name
+	Unattended string         // says what waits for signers on leave
+	Shown      ui.Warnings    // only the IDs, each behind its line's reference
+	PIN        *ui.Field      // nil unless an electronic copy can be signed
 }
 
 // HandPiled is a line of a [HandPile].
@@ -56,6 +58,7 @@ type HandPiled struct {
 	Ticked    bool
 	NeedsTick bool // the button for all leaves it out
 	Unprinted bool
+	WantsCopy bool // its scan is the next step
 }
 
 // PiledCopy is the scan of an electronic copy, as its signer sees it.
@@ -139,7 +142,7 @@ func (h *Pen) addButtons(c *site.Request, s desk.DossierSlot[desk.DeskDossier]) 
 	reported := v.IsChild && v.Status.Ended()
 	unsigned := false
 	for _, f := range v.Given {
-		if !f.OnPaper() || !f.Amended.IsZero() || !h.sheets.May(s.Actor, v.Procedure) {
+		if !f.OfSheet() || !f.Amended.IsZero() || !h.sheets.May(s.Actor, v.Procedure) {
 			continue
 		}
 		unsigned = unsigned || f.Unsigned
@@ -170,6 +173,10 @@ func (h *signingPages) toSignByHand(c *site.Request, a directory.Account, done [
 	}
 
 	out := ui.HandSigning{Once: site.NewOnce()}
+	if slices.ContainsFunc(sheets, handsign.Sheet.WantsCopy) && h.queue.Issuer.SignsCopies(c.R.Context()) {
+		out.ToPile = true
+		return out
+	}
 	for _, s := range sheets {
 		out.Add(s.Ref, s.Printable())
 	}
@@ -196,8 +203,11 @@ func (h *Pen) show(c *site.Request, a directory.Account, out HandPile, ticked []
 		return err
 	}
 
+	signsCopies := slices.ContainsFunc(sheets, handsign.Sheet.WantsCopy) && h.sheets.Issuer.SignsCopies(c.R.Context())
 	for _, s := range sheets {
-		out.Papers = append(out.Papers, h.lineOf(c, a, s))
+		line := h.lineOf(c, a, s)
+		line.WantsCopy = signsCopies && s.WantsCopy()
+		out.Papers = append(out.Papers, line)
 	}
 	if err := h.addPapers(c, a, only, &out); err != nil {
 		return err
@@ -209,7 +219,13 @@ func (h *Pen) show(c *site.Request, a directory.Account, out HandPile, ticked []
 	out.All.Once = site.NewOnce()
 	for i, line := range out.Papers {
 		out.Papers[i].Ticked = slices.Contains(ticked, line.Ref)
-		if line.Barred == "" && !line.NeedsTick {
+		switch {
+		case line.WantsCopy:
+			out.Copies = true
+			if line.Unprinted {
+				out.ToCopy.Add(line.Ref, true)
+			}
+		case line.Barred == "" && !line.NeedsTick:
 			out.All.Add(line.Ref, line.Unprinted)
 		}
 	}
@@ -328,9 +344,9 @@ func (h *Pen) confirm(c *site.Request, a directory.Account) error {
 		}
 	}
 
-	letters, err := h.sheets.ConfirmPapers(c.R.Context(), a, refs)
+	letters, err := h.sheets.ConfirmPapers(c.R.Context(), a, refs, c.Token(a, in))
 	if err != nil {
-		return err
+		return h.showFault(c, a, err)
 	}
 
 	certified, faults, err := h.Certifications.Confirm(c, a, refs, in)
@@ -365,6 +381,11 @@ func (h *Pen) scan(c *site.Request, a directory.Account) error {
 		return err
 	}
 
+	how, done := "by_hand.scan_how", "hand_scanned"
+	if !s.IsItself && h.sheets.Issuer.SignsCopies(c.R.Context()) {
+		how, done = "by_hand.copy_how", "hand_copied"
+	}
+
 	var faults []ui.Problem
 	if c.R.Method == http.MethodPost {
 		faults, err = proposalFault(c, h.storeScan(c, a, s))
@@ -372,13 +393,13 @@ func (h *Pen) scan(c *site.Request, a directory.Account) error {
 			return err
 		}
 		if len(faults) == 0 {
-			return c.RedirectDone(ByHandPath, "hand_scanned")
+			return c.RedirectDone(ByHandPath, done)
 		}
 	}
 
 	file := ui.Field{Name: "file", Label: i18n.Address(s.Title(), party.OfRow(s.Row).String()), Kind: ui.FileField}
 	return c.AskForm(ui.Ask{
-		Heading: c.Lang.T("by_hand.scan"), Text: c.Lang.T("by_hand.scan_how"), Button: c.Lang.T("by_hand.scan_do"),
+		Heading: c.Lang.T("by_hand.scan"), Text: c.Lang.T(how), Button: c.Lang.T("by_hand.scan_do"),
 		Back: c.Base() + ByHandPath, Fields: []ui.Field{file},
 	}, faults)
 }

@@ -2,13 +2,16 @@ package result
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/base/i18n"
+	"motcua/node/casework/query"
 	"motcua/node/dossier/action"
 	"motcua/node/dossier/letter"
+	"motcua/node/dossier/overview"
 	"motcua/node/result/handsign"
 	"motcua/node/store/env"
 	"motcua/node/store/ledger"
@@ -35,6 +38,9 @@ func (h *Pen) addPapers(c *site.Request, a directory.Account, only digest.Digest
 		if p.Letter != "" {
 			line.Print = printing.DeskPrint(c, p.Chain, p.Letter, p.N).A4
 		}
+		if p.Unsent {
+			line.NeedsTick, line.WantsCopy, line.Scan = false, true, scanURL(c, p.Chain, handsign.MemoRef)
+		}
 		to.Papers = append(to.Papers, line)
 	}
 	return err
@@ -47,7 +53,7 @@ func (h *Pen) addWhatIsLeft(c *site.Request, s desk.DossierSlot[desk.DeskDossier
 
 	var left []string
 	for _, p := range papers {
-		if p.Letter == letter.Refer { // the dossier's page says that already
+		if p.Letter == letter.Refer || p.Unsent { // the dossier's page says that already
 			continue
 		}
 		left = append(left, l.T("left.sign", paperName(l, p)))
@@ -69,13 +75,31 @@ func (h *Pen) addWhatIsLeft(c *site.Request, s desk.DossierSlot[desk.DeskDossier
 	if left != nil {
 		s.Page.News = append(s.Page.News, l.T("left.title")+" "+strings.Join(left, " "))
 	}
-	if papers != nil && v.Status.Ended() {
+	waits := h.memoWaits(v)
+	if waits {
+		s.Page.News = append(s.Page.News, l.T("memo.unsent"))
+	}
+	if papers != nil && (waits || v.Status.Ended()) {
 		LeadToPile(c, s, "by_hand.do")
 	} else if papers != nil {
 		at := c.Base() + ByHandPath + "?dossier=" + v.Chain.String()
 		s.Page.Acts = append(s.Page.Acts, ui.Act{Label: l.T("by_hand.pile"), URL: at})
 	}
 	return err
+}
+
+// memoWaits tells whether a dossier goes on only when its memo is signed by hand.
+func (h *Pen) memoWaits(v query.Dossier) bool {
+	if !slices.ContainsFunc(v.History, func(e overview.Event) bool { return e.Kind == action.MemoIssued }) {
+		return false
+	}
+
+	held, err := h.sheets.Ledger.Load("sign by hand", v.Chain)
+	if err != nil { // a request that is not received has no chain
+		return false
+	}
+	_, waits := h.sheets.UnsentMemo(held)
+	return waits
 }
 
 // warnOfOriginals tells whoever ends a dossier that another office has its papers.

@@ -31,6 +31,9 @@ func (h *wholePages) check(c *site.Request, who env.Citizen) error {
 		return err
 	}
 	for _, f := range v.Results {
+		if f.Blob == blob && f.Requirement == dossier.PaperCopy {
+			return h.checkCopy(c, who, blob)
+		}
 		if worth := present.PaperWords(c.Lang, f); f.Blob == blob && worth != "" {
 			verdict := i18n.StateWords{Label: c.Lang.T("by_hand.no_original"), Means: worth, Tone: i18n.Wait}
 			return h.showVerify(c, &Checked{Verdict: verdict}, nil)
@@ -46,6 +49,26 @@ func (h *wholePages) check(c *site.Request, who env.Citizen) error {
 		return err
 	}
 	return h.checkSent(c, sent)
+}
+
+// checkCopy verifies the office's copy of a sheet by its signature. It has no proof, because the decision has given
+// another file.
+func (h *wholePages) checkCopy(c *site.Request, who env.Citizen, blob digest.Digest) error {
+	_, body, err := h.portal.File(c.R.Context(), who, c.R.PathValue("code"), blob)
+	if err != nil {
+		return err
+	}
+	defer body.Close()
+
+	file, err := h.memory.Read(body)
+	defer h.memory.Release(file)
+	if errors.Is(err, workpool.ErrNoMemory) {
+		return h.showVerify(c, nil, ui.FaultAt(c.Lang, "", "evidence.busy"))
+	}
+	if err != nil {
+		return err
+	}
+	return h.verifySigned(c, file)
 }
 
 // fetch reads the proof of a result, and the digest of the file as the applicant would download it.

@@ -18,6 +18,7 @@ import (
 	"motcua/node/casework/query"
 	"motcua/node/document/pades"
 	"motcua/node/document/zipfile"
+	"motcua/node/dossier"
 	"motcua/node/dossier/evidence"
 	"motcua/node/dossier/overview"
 	"motcua/node/office"
@@ -38,6 +39,8 @@ func tellSignatures(c *site.Request, ck *result.Checker, chain digest.Digest, sl
 		for i, f := range slot.Files {
 			switch worth, p := &slot.Files[i].Worth, found[f.Blob]; {
 			case !f.Amended.IsZero(), f.OnPaper() && len(p.Signatures) == 0:
+			case f.Requirement == dossier.PaperPrint:
+				worth.Warning = c.Lang.T("signature.not_counted", p.Signatures[0].Signer)
 			case p.Later:
 				worth.Standing = c.Lang.T("signature.later")
 			case p.Err != nil:
