@@ -45,9 +45,10 @@ type apiTerms struct {
 type apiAnswer struct {
 	apiTerms
 	ID, Code, Detail string
+	Phase            string
 	Due              time.Time
 	Terms            apiTerms
-	Items            []struct{ ID, Code string }
+	Items            []struct{ ID, Code, Type string }
 	Warnings         []map[string]any
 	Bill             struct {
 		Charged bool

@@ -42,21 +42,13 @@ type Registry struct {
 	}
 }
 
-// Record records the number, volume, day and note of an entry, with its file or nil. A first entry without a file
-// gets a note in its place: see [IsNote]. Actor, token and errors are as with office.Acts. The file stays unread where
+// Issue records the number, volume, day and note of an entry, with its file or nil. A first entry without a file gets
+// a note in its place: see [IsNote]. Actor, token and errors are as with office.Acts. The file stays unread where
 // anything else is wrong.
-func (rg *Registry) Record(
-	ctx context.Context, actor directory.Account, chain digest.Digest, in dossier.Registered, file *blob.Upload,
-	token string,
-) error {
-	return rg.Acts.Do(ctx, actor, action.Registered, chain, token, func(b *ledger.Batch, by dossier.Act) error {
-		return rg.record(ctx, b, by, in, file)
-	})
-}
-
-// Issue is [Registry.Record] for what the register has issued. Nobody approves that again: the same commit finishes
-// the check at hand and gives the result, in the name of who records it. Where a rule forbids either, as during a
-// posting, the entry stands alone, and a later Issue gives the result.
+//
+// Nobody approves again what the register has issued: the same commit finishes the last check and gives the result, in
+// the name of who records it. Before that check, or where a rule forbids either, as during a posting, the entry stands
+// alone, and a later Issue gives the result.
 func (rg *Registry) Issue(
 	ctx context.Context, actor directory.Account, chain digest.Digest, in dossier.Registered, file *blob.Upload,
 	token string,
@@ -64,6 +56,10 @@ func (rg *Registry) Issue(
 	return rg.Acts.Do(ctx, actor, action.Registered, chain, token, func(b *ledger.Batch, by dossier.Act) error {
 		if err := rg.record(ctx, b, by, in, file); err != nil || !b.Plan.EntryAhead(b.State) {
 			return err
+		}
+		next, _ := b.Plan.Next(b.State)
+		if checks := status.StepIndex(b.Plan.Procedure.Route, b.Plan.Register.Step) - next; checks > 1 {
+			return nil
 		}
 		recorder := b.Chain[len(b.Chain)-1].Event.Actor
 

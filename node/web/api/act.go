@@ -193,7 +193,7 @@ type decisionInput struct {
 	Step    string       `json:"step" doc:"The step at hand. If the dossier has moved on, the action is refused."`
 	Outcome string       `json:"outcome" enum:"approved,rejected"`
 	Reason  string       `json:"reason,omitempty" doc:"Required for a rejection."`
-	Result  *namedUpload `json:"result,omitempty" doc:"An approval needs it, or a recorded entry in a register."`
+	Result  *namedUpload `json:"result,omitempty" doc:"An approval needs it. A rejection without it gets a notice."`
 	numberInput
 }
 

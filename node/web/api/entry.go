@@ -38,7 +38,7 @@ type entryInput struct {
 	Number string         `json:"number" min:"1" max:"60" doc:"That the ministry's register has given."`
 	Volume string         `json:"volume,omitempty" max:"60"`
 	Day    directory.Date `json:"day" format:"date"`
-	File   *namedUpload   `json:"file,omitempty" doc:"The approval gives it as it is. Left out, the recorded one stays."`
+	File   *namedUpload   `json:"file,omitempty" doc:"It becomes the result. Left out, the recorded one stays."`
 	noteInput
 }
 
@@ -50,5 +50,5 @@ func (x *actCall) recordEntry(in entryInput) error {
 	entry := dossier.Registered{
 		Number: input.Line(in.Number), Volume: input.Line(in.Volume), Day: in.Day, Note: input.Text(in.Note),
 	}
-	return x.office.Registry.Record(x.ctx, x.actor, x.chain, entry, file, x.token)
+	return x.office.Registry.Issue(x.ctx, x.actor, x.chain, entry, file, x.token)
 }

@@ -21,9 +21,7 @@ func TestAProgramRecordsWhatARegisterHasIssued(t *testing.T) {
 	g.post(filed("1.004873")+"/register", entry()).is(409)
 	at := filed("2.002622")
 	g.post(at+"/register", entry()).is(200)
-	g.post(at+"/step", `{"step": "check"}`).is(200)
-	file := g.get(at).is(200, "register_entries.0.number", "12", "results.0.id", "").at("register_entries.0.file.id")
-	g.post(at+"/decide", `{"step": "death", "outcome": "approved"}`).is(200)
+	file := g.get(at).is(200, "register_entries.0.number", "12").at("register_entries.0.file.id")
 	g.get(at).is(200, "results.0.id", file, "partial_results.0.ready", "true")
 }
 

@@ -75,10 +75,7 @@ func (h *entryPages) recordEntry(ctx context.Context, x *desk.ActRequest, token 
 		return err
 	}
 
-	if h.givesResult(x) {
-		return h.registry.Issue(ctx, x.Actor, chain, in, file, token)
-	}
-	return h.registry.Record(ctx, x.Actor, chain, in, file, token)
+	return h.registry.Issue(ctx, x.Actor, chain, in, file, token)
 }
 
 // check refuses a doubtful entry, or a file that names nobody of the dossier, until the page has warned of it.
