@@ -23,7 +23,8 @@ const birth = "1.001193"
 
 func (c *signingOffice) enter(chain digest.Digest) error {
 	file := &blob.Upload{Name: "khai-sinh.pdf", Body: bytes.NewReader(officetest.PDF)}
-	return officetest.EnterAlone(c.t.Context(), c.Office, c.head, chain, dossier.Registered{Number: "9", Day: c.Today()}, file)
+	entry := dossier.Registered{Number: "9", Day: c.Today()}
+	return officetest.EnterAlone(c.t.Context(), c.Office, c.head, chain, entry, file)
 }
 
 func (c *signingOffice) correct(chain digest.Digest, change func(*dossier.Applicant)) {
