@@ -64,8 +64,8 @@ func TestOneKeyForEachOfficeOnAPlainPilot(t *testing.T) {
 		time.Now().Format(time.RFC3339))
 	firstMatch(t, `^\[\{"signer": "H32", .*"valid": true`, verdict)
 
-	const goals = "SELECT lien_thong, chuyen_ban_giay, so_phut_tiet_kiem > 0, hinh_thuc_tra FROM ho_so"
-	firstMatch(t, `^1\|0\|1\|Bản điện tử$`, p.query(nhaTrang, goals))
+	const goals = "SELECT lien_thong, chuyen_ban_giay, da_den_quay, so_phut_tiet_kiem > 0, hinh_thuc_tra FROM ho_so"
+	firstMatch(t, `^1\|0\|0\|1\|Bản điện tử$`, p.query(nhaTrang, goals))
 
 	// A sector program appraises an investor's dossier.
 	treasurer := p.officer(person{name: "Ngô Văn Nam", login: "nam", office: finance, roles: all})

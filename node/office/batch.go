@@ -32,6 +32,9 @@ func (bs Batches) Do(
 		if err := ac.requireHead(actor, k, h); err != nil {
 			return "", err
 		}
+		if err := ac.Post.proposals.RequireSigned(k, h); err != nil {
+			return "", err
+		}
 		if action.Of(k).Form.OfStep {
 			if err := warnings.RequireStep(ctx, h); err != nil {
 				return "", err

@@ -5,6 +5,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/makiuchi-d/gozxing"
+	"github.com/makiuchi-d/gozxing/qrcode"
+
+	"motcua/crypto/digest"
 	"motcua/directory"
 	"motcua/node/document/pades"
 	"motcua/node/signing/signer"
@@ -48,9 +52,16 @@ func filedWithPens(t *testing.T) withPens {
 }
 
 var (
-	scanLink   = regexp.MustCompile(`[0-9a-f]{64}/(memo|[A-Z2-7]{16})`)
+	scanLink   = regexp.MustCompile(`[0-9a-f]{64}/(memo-\w+|[A-Z2-7]{16})`)
 	resultLink = regexp.MustCompile(`<a class="button" href="([^"]+/files/[^"]+)"`)
 )
+
+// qrPicture is the scan of a sheet that bears a dossier's code.
+func qrPicture(t *testing.T, code string) []byte {
+	picture, err := qrcode.NewQRCodeWriter().Encode(code, gozxing.BarcodeFormat_QR_CODE, 600, 600, nil)
+	must(t, err)
+	return scantest.JPEG(picture, 1)
+}
 
 // scansSheet stores the scan of the one sheet in the pile.
 func (b *browser) scansSheet(scan []byte) *browser {
@@ -72,13 +83,19 @@ func decidedWithPens(t *testing.T) (x withPens, chair *browser, part string) {
 	if got := len(x.rootAt(firstWard).State.Children); got != 1 {
 		t.Fatalf("requests = %d, want the memorandum to wait for the pen", got)
 	}
-	director.get(part).sees("đang chờ ký tay")
+	must(t, x.nodes[homeAffairs].Proposals.Drafts.ReturnOutdated(t.Context(), digest.Digest{}))
+	director.get("/vi/desk").omits("bị trả lại").get(part).sees("đang chờ ký tay").omits("cần trình lại")
+	director.get(part + "/step").fill("/step").says("đang chờ ký tay")
+	director.scansSheet(qrPicture(t, "H32.22651-261125-0099")).says("bản quét của hồ sơ H32.22651-261125-0099")
 	director.scansSheet(scantest.Typed("TO TRINH")).says("không phải tệp dùng để in")
 	director.scansSheet(scantest.Written("TO TRINH")).sees("Đã ký số bản sao y", "Không có văn bản nào")
 	x.carry()
 	x.sendsHome(t, firstWard)
 
 	chair, part = x.takenUp(deciding, 1)
+	if got := strings.Count(chair.text(), "TTr-SNV.pdf PDF"); got != 1 {
+		t.Errorf("memorandums = %d, want the copy alone", got)
+	}
 	chair.get(part+"/draft").proposes("", nil).get(part + "/review").sees("Tờ trình").omits("(không có chữ ký số)")
 	chair.fill(queuePage).sees("In, ký tay và xác nhận")
 	chair.scansSheet(scantest.Written("QUYET DINH")).sees("Đã ký số bản sao y")
@@ -127,7 +144,7 @@ func TestTheOriginalTravelsForWhoAsksForIt(t *testing.T) {
 	form.fill("/delivery", "original", "1", "method", "desk").sees()
 	x.carry()
 
-	chair.get(part).sees("bản giấy phải được chuyển")
+	chair.get(part).sees("bản giấy phải được chuyển").get(arrivals).sees(x.code)
 	x.page().sees("đang chuyển đến nơi trả")
 	x.b.get(arrivals).fill("/arrivals", "code", x.code).sees()
 	x.downloads()

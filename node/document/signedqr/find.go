@@ -4,6 +4,7 @@ import (
 	"errors"
 	"image"
 	"image/draw"
+	"iter"
 	"math"
 
 	"github.com/makiuchi-d/gozxing"
@@ -80,27 +81,57 @@ func Why(l i18n.Lang, err error) string {
 // searchedPerDecoded is how many pixels are searched in the time that decoding one takes.
 const searchedPerDecoded = 2
 
-// inPicture tries a picture at several sizes, for shrinking evens out a copier's grain; and in overlapping parts, for
-// the text of a whole page misleads the reader.
+// inPicture finds the first stamp in a picture.
 func inPicture(budget *scan.Budget, picture image.Image) (Code, error) {
-	whole, why := grey(picture), ErrUnreadable
-	for area(whole) > maxPixels {
-		whole = shrunk(whole, 2)
+	why := ErrUnreadable
+	for text := range textsIn(budget, picture) {
+		s, err := Parse(text)
+		if !errors.Is(err, ErrNone) {
+			return s, err
+		}
+		why = err
 	}
-	for _, by := range []int{2, 3, 1, 5, 8} {
-		for _, part := range parts(shrunk(whole, by)) {
-			if budget.Spend(0, int64(part.GetWidth()*part.GetHeight())/searchedPerDecoded) != nil {
-				return Code{}, why
-			}
-			if code, ok := read(part); ok {
-				s, err := Parse(code)
-				if why = err; !errors.Is(err, ErrNone) {
-					return s, err
+	return Code{}, why
+}
+
+// TextIn returns the text of a QR code on the first page of a scan, "" if a short search finds none.
+func TextIn(m scan.Meter, file []byte) string {
+	budget := &scan.Budget{Pixels: maxWork / 4, Meter: m}
+	document, err := budget.Open(file)
+	if err != nil || document.Pages() == 0 {
+		return ""
+	}
+	page, err := document.Pixels(0)
+	if err != nil {
+		return ""
+	}
+
+	for text := range textsIn(budget, page) {
+		return text
+	}
+	return ""
+}
+
+// textsIn tries a picture at several sizes, for shrinking evens out a copier's grain; and in overlapping parts, for
+// the text of a whole page misleads the reader.
+func textsIn(budget *scan.Budget, picture image.Image) iter.Seq[string] {
+	return func(yield func(string) bool) {
+		whole := grey(picture)
+		for area(whole) > maxPixels {
+			whole = shrunk(whole, 2)
+		}
+
+		for _, by := range []int{2, 3, 1, 5, 8} {
+			for _, part := range parts(shrunk(whole, by)) {
+				if budget.Spend(0, int64(part.GetWidth()*part.GetHeight())/searchedPerDecoded) != nil {
+					return
+				}
+				if text, ok := read(part); ok && !yield(text) {
+					return
 				}
 			}
 		}
 	}
-	return Code{}, why
 }
 
 func grey(picture image.Image) *image.Gray {

@@ -14,10 +14,11 @@ import (
 
 // goals is what the desk's overview counts of a dossier. Only the office that has received it knows that.
 type goals struct {
-	counted bool
-	item    indicator.Item
-	allowed time.Duration // 0 unless it is decided
-	rating  store.Rating
+	counted    bool
+	item       indicator.Item
+	allowed    time.Duration // 0 unless it is decided
+	rating     store.Rating
+	cameToDesk bool
 }
 
 func (s *subject) readGoals(t *store.Tx, id digest.Digest, days *deadline.Calendar) error {
@@ -34,6 +35,7 @@ func (s *subject) readGoals(t *store.Tx, id digest.Digest, days *deadline.Calend
 		return nil
 	}
 	s.goals.counted, s.goals.item = true, item
+	s.goals.cameToDesk = s.CameToDesk()
 	if item.Settled != indicator.Never && item.Marks&indicator.Stopped == 0 {
 		s.goals.allowed, _ = item.Allowed(s.Plan.Procedure.Limit, days) // 0 where the limit is unknown
 	}
@@ -52,8 +54,10 @@ func (g goals) put(e *entry) {
 		"Có cơ quan khác tham gia", "Another office or body worked on it")
 	e.put("chuyen_ban_giay", yesNo(is(indicator.ByLetter)).when(g.counted),
 		"Có bản giấy chuyển giữa các cơ quan", "Paper went between offices")
-	e.put("phai_den_co_quan", yesNo(!is(indicator.NoVisit)).when(g.counted),
-		"Người nộp phải đến cơ quan, hoặc không rõ", "The applicant needs a visit, or that is not known")
+	e.put("truc_tuyen_toan_trinh", yesNo(is(indicator.NoVisit)).when(g.counted),
+		"Không phải đến cơ quan, và thủ tục là toàn trình", "It needs no visit, and its procedure is wholly online")
+	e.put("da_den_quay", yesNo(g.cameToDesk).when(g.counted),
+		"Đã đến quầy để nộp, bổ sung, trả tiền mặt hoặc nhận", "Somebody came to file, supplement, pay cash or collect")
 
 	grade := ""
 	if rated {

@@ -25,6 +25,7 @@ type Case struct {
 	Final    bool   // its approval needs a result
 	Result   string // the name of that, where the dossier has several
 	Origin   Origin
+	AtPen    bool // its memo is issued, and leaves once it is signed by hand
 	// WhyNotDraft and WhyNotDecide are what forbids the actor to; nil for nothing.
 	WhyNotDraft, WhyNotDecide error
 
@@ -59,6 +60,9 @@ func (ds *Drafts) caseOf(actor directory.Account, h ledger.Held) (c *Case, err e
 	}
 	err = errors.Join(ds.readProposal(c), c.readDivision(ds, actor))
 	c.judgeProposal()
+	if c.IsMemo() && c.Proposal.Stage == Outdated {
+		_, c.AtPen = ds.UnsentMemo(h)
+	}
 	if err == nil {
 		err = ds.adoptDraft(c)
 	}

@@ -7,6 +7,7 @@ import (
 	"motcua/directory"
 	"motcua/node/dossier"
 	"motcua/node/dossier/action"
+	"motcua/node/dossier/label"
 	"motcua/node/store/ledger"
 )
 
@@ -19,13 +20,27 @@ func (ds *Drafts) UnsentMemo(h ledger.Held) (ledger.Memo, bool) {
 	return m, c != nil
 }
 
+// PassesMemo tells whether an action would send a memo on without its signature.
+func PassesMemo(k action.Kind) bool { return k == action.StepDone || ledger.SendsMemo(k) }
+
+// RequireSigned refuses such an action while a memo waits for the pen.
+func (ds *Drafts) RequireSigned(k action.Kind, h ledger.Held) error {
+	if !PassesMemo(k) {
+		return nil
+	}
+	if _, waits := ds.UnsentMemo(h); waits {
+		return label.Refusal(dossier.RuleKind, "memo.unsent")
+	}
+	return nil
+}
+
 // unsent returns a nil case if no memo waits.
 func (ds *Drafts) unsent(h ledger.Held) (ledger.Memo, *Case) {
 	for _, e := range slices.Backward(h.Chain) {
-		switch e.Event.Kind {
-		case action.Requested, action.Opined, action.Reported:
+		switch kind := e.Event.Kind; {
+		case ledger.SendsMemo(kind):
 			return ledger.Memo{}, nil
-		case action.MemoIssued:
+		case kind == action.MemoIssued:
 			m, _ := dossier.BodyOf[dossier.Memo](e.Event) // it was verified when it was stored
 			c := &Case{Held: h}
 			isAtHand := ds.findMemo(c) == nil && c.memo.Step == m.Step && c.Checks == 0

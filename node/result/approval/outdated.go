@@ -46,7 +46,7 @@ func (ds *Drafts) returnIfOutdated(ctx context.Context, r *store.Row) error {
 	if errors.Is(err, ErrNoDecision) {
 		return nil
 	}
-	if err != nil || c.Proposal.Stage != Outdated {
+	if err != nil || c.Proposal.Stage != Outdated || c.AtPen {
 		return err
 	}
 

@@ -122,7 +122,14 @@ func (sv Service) Pile(a directory.Account, wanted func(Sheet) bool) (out []Shee
 			return out[:approval.MaxBatch], nil
 		}
 	}
-	return out, nil
+
+	letters, err := sv.Papers(a, digest.Digest{})
+	for _, p := range letters {
+		if p.Unsent && len(out) < approval.MaxBatch && wanted(p.sheet) {
+			out = append(out, p.sheet)
+		}
+	}
+	return out, err
 }
 
 // maxPrinted bounds the files of one print, in bytes.
@@ -192,8 +199,13 @@ func bindPages(to *pdf.Binder, turn *workpool.Turn, file []byte) error {
 	return err
 }
 
-// MemoRef is the reference of the sheet of a memo that waits to be sent.
-const MemoRef = "memo"
+// anyMemo stands for the reference of the memo that waits in a chain.
+const anyMemo = "memo"
+
+// memoRef is the reference of a memo's sheet, by its print.
+func memoRef(print digest.Digest) string { return anyMemo + "-" + print.Short() }
+
+func isMemo(ref string) bool { return strings.HasPrefix(ref, anyMemo) }
 
 // Load finds a sheet that the actor may confirm or scan, with its chain.
 func (sv Service) Load(a directory.Account, chain digest.Digest, ref string) (Sheet, ledger.Held, error) {
@@ -206,8 +218,9 @@ func (sv Service) Load(a directory.Account, chain digest.Digest, ref string) (Sh
 		return Sheet{}, h, directory.Errorf(op, directory.Denied, "this is for a signatory, the desk or a records clerk")
 	}
 
-	if m, waits := sv.UnsentMemo(h); waits && ref == MemoRef {
-		return Sheet{Row: h.Row, Ref: ref, Files: m.Files[:1], Decided: m.Event, Travels: true}, h, nil
+	if m, waits := sv.UnsentMemo(h); waits && (ref == anyMemo || ref == memoRef(m.Files[0].Blob)) {
+		s := Sheet{Row: h.Row, Ref: memoRef(m.Files[0].Blob), Files: m.Files[:1], Decided: m.Event, Travels: true}
+		return s, h, nil
 	}
 	for _, is := range h.State.Issues {
 		if s, onPaper := sv.sheetOf(h, is); onPaper && is.Ref == ref {
@@ -258,7 +271,7 @@ func (sv Service) actOf(a directory.Account, h ledger.Held) dossier.Act {
 func (sv Service) record(
 	ctx context.Context, b *ledger.Batch, by dossier.Act, ref string, scan *dossier.Attachment,
 ) error {
-	if ref == MemoRef {
+	if isMemo(ref) {
 		b.Change.Also(func(t *store.Tx) error { return papers.Delete(t, Paper{Chain: b.State.Chain}.Ref()) })
 		return sv.SendMemo(ctx, b, by, scan)
 	}

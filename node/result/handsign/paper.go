@@ -27,7 +27,9 @@ type Paper struct {
 	N      int           `cbor:"5,keyasint,omitempty"` // counts the chain's letters to outside bodies, from 1
 
 	Row    store.Row `cbor:"-"`
-	Unsent bool      `cbor:"-"` // its dossier goes on when it is confirmed
+	Unsent bool      `cbor:"-"` // its dossier goes on when it is confirmed, as a [Sheet]
+
+	sheet Sheet
 }
 
 // papers are by [Paper.Ref].
@@ -144,28 +146,19 @@ func (sv Service) Papers(a directory.Account, chain digest.Digest) (out []Paper,
 
 	for i, p := range out {
 		if !p.Memo.IsZero() {
-			_, _, err := sv.Load(a, p.Chain, MemoRef)
-			out[i].Unsent = err == nil
+			s, _, err := sv.Load(a, p.Chain, memoRef(p.Memo))
+			out[i].sheet, out[i].Unsent = s, err == nil
 		}
 	}
 	return out, nil
 }
 
-// ConfirmPapers takes those with some references out of the pile, and counts them. It sends the memos that wait.
-func (sv Service) ConfirmPapers(ctx context.Context, a directory.Account, refs []string, token string) (int, error) {
+// ConfirmPapers takes those with some references out of the pile, and counts them.
+func (sv Service) ConfirmPapers(ctx context.Context, a directory.Account, refs []string) (int, error) {
 	all, err := sv.Papers(a, digest.Digest{})
-	all = slices.DeleteFunc(all, func(p Paper) bool { return !slices.Contains(refs, p.Ref()) })
+	all = slices.DeleteFunc(all, func(p Paper) bool { return p.Unsent || !slices.Contains(refs, p.Ref()) })
 	if err != nil || len(all) == 0 {
 		return 0, err
-	}
-
-	for _, p := range all {
-		if !p.Unsent {
-			continue
-		}
-		if err := sv.Confirm(ctx, a, p.Chain, MemoRef, nil, token); err != nil {
-			return 0, err
-		}
 	}
 
 	return len(all), sv.Store.Update(ctx, func(t *store.Tx) error {

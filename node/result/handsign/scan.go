@@ -9,6 +9,7 @@ import (
 	"motcua/directory"
 	"motcua/node/base/workpool"
 	"motcua/node/document/pdf"
+	"motcua/node/document/signedqr"
 	"motcua/node/dossier"
 	"motcua/node/dossier/form"
 	"motcua/node/result"
@@ -47,7 +48,7 @@ func (sv Service) keepScan(
 		if f, err = sv.signCopy(ctx, a, h, s, f); err != nil {
 			return nil, err
 		}
-	case s.Ref == MemoRef: // the key has gone since the memo was issued
+	case isMemo(s.Ref): // the key has gone since the memo was issued
 		return nil, signer.ErrNoKey
 	}
 
@@ -67,6 +68,11 @@ func (sv Service) signCopy(
 		if (onlyText || bindPages(pages, turn, file) != nil) && turn.Err() == nil {
 			return errNoScan()
 		}
+
+		other, isCode := dossier.NormalCode(signedqr.TextIn(turn, file))
+		if isCode && other != ledger.LineCode(s.Row) {
+			return form.Wrong("file", "by_hand.other_scan", other)
+		}
 		return turn.Err()
 	})
 	if err != nil {
@@ -75,7 +81,7 @@ func (sv Service) signCopy(
 
 	of := result.CaseOf(h)
 	of.Ref = s.Ref
-	if s.Ref == MemoRef {
+	if isMemo(s.Ref) {
 		of.Ref = ""
 	}
 	signed, err := sv.Issuer.CopySheet(ctx, a, of, pages.Bytes())

@@ -141,13 +141,31 @@ func (d Tree) Enclosures() []dossier.Attachment {
 }
 
 // MemoFiles are the memos in all chains of the dossier, with what has gone with them. No applicant gets them.
+// A print is left out if its copy, or another memo, has taken its place before it was sent.
 func (d Tree) MemoFiles() []dossier.Attachment {
 	return d.filesBy(func(e dossier.Signed) []dossier.Attachment {
 		if e.Event.Kind != action.MemoIssued {
 			return nil
 		}
+
+		chain := d.Chain
+		if e.Event.Chain != d.Root.Chain {
+			chain = d.Kids[e.Event.Chain]
+		}
+		for _, later := range chain[e.Event.Seq+1:] {
+			if k := later.Event.Kind; k == action.MemoIssued {
+				return nil
+			} else if SendsMemo(k) || k == action.Referred {
+				break
+			}
+		}
 		return dossier.AttachmentsOf(e)
 	})
+}
+
+// SendsMemo tells whether an event takes the last memo of its chain to another node.
+func SendsMemo(k action.Kind) bool {
+	return k == action.Requested || k == action.Opined || k == action.Reported
 }
 
 func (d Tree) filesBy(of func(dossier.Signed) []dossier.Attachment) (out []dossier.Attachment) {

@@ -38,7 +38,7 @@ func (l *Ledger) measure(d *Tree, stored []byte) []byte {
 	if len(s.Children) > 0 && (paper.result || paper.letter) {
 		item.Marks |= indicator.ByLetter
 	}
-	if online && l.needsNoVisit(&s, &d.Plan, paper) {
+	if online && !d.CameToDesk() && l.needsNoVisit(&s, &d.Plan, paper) {
 		item.Marks |= indicator.NoVisit
 	}
 	return item.Pack()
@@ -107,9 +107,8 @@ func asCounted(s dossier.State, pl *dossier.Plan, books certentry.Progress, figu
 
 // paper is what the chains of a dossier have on paper.
 type paper struct {
-	result     bool // is signed by hand, and no copy takes its place
-	letter     bool // to another office or a body, or such a memo
-	supplement bool // was brought to the desk
+	result bool // is signed by hand, and no copy takes its place
+	letter bool // to another office or a body, or such a memo
 }
 
 func paperIn(d *Tree) (found paper) {
@@ -117,7 +116,6 @@ func paperIn(d *Tree) (found paper) {
 	var printed, memoPrinted bool
 	for _, e := range slices.Concat(chains...) {
 		found.letter = found.letter || e.Event.Kind == action.Referred
-		found.supplement = found.supplement || e.Event.Kind == action.Supplemented && e.Event.Actor.Account != ""
 		for _, file := range dossier.AttachmentsOf(e) {
 			printed = printed || file.OnPaper()
 			memoPrinted = memoPrinted || file.Requirement == dossier.MemoPrint
@@ -131,15 +129,25 @@ func paperIn(d *Tree) (found paper) {
 	return found
 }
 
-// needsNoVisit tells whether nobody has come, or will have to, for a dossier that was filed online. It is false where
-// the catalogue does not say.
+// CameToDesk tells whether somebody has come to file, to supplement, to pay cash, or to collect the result.
+func (d Tree) CameToDesk() bool {
+	channel := d.Root.Submission.Channel()
+	filed := channel == dossier.InPerson || channel == dossier.Assisted
+	supplemented := slices.ContainsFunc(d.Chain, func(e dossier.Signed) bool {
+		return e.Event.Kind == action.Supplemented && e.Event.Actor.Account != ""
+	})
+	paidCash := slices.ContainsFunc(d.Root.Bill.Payments, func(p dossier.Payment) bool {
+		return p.Means == dossier.Cash && p.Back == 0
+	})
+	return filed || supplemented || paidCash || d.Root.Method == dossier.AtDesk
+}
+
+// needsNoVisit tells whether nobody will have to come for a dossier that was filed online. It is false where the
+// catalogue does not say.
 func (l *Ledger) needsNoVisit(s *dossier.State, pl *dossier.Plan, paper paper) bool {
 	wish := dossier.DeliveryOf(*s)
 	way := cmp.Or(s.Method, wish.Method)
-	paidCash := slices.ContainsFunc(s.Bill.Payments, func(p dossier.Payment) bool {
-		return p.Means == dossier.Cash && p.Back == 0
-	})
-	if way == dossier.AtDesk || paidCash || paper.supplement {
+	if way == dossier.AtDesk {
 		return false
 	}
 

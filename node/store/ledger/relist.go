@@ -127,7 +127,8 @@ func (l *Ledger) rootListing(
 	t *store.Tx, before store.Row, chain []dossier.Signed, s dossier.State, why cause,
 ) (out listing, err error) {
 	out.hasEvents = why != following || before.Updated < s.At
-	out.withParts = len(s.Corrections) > 0 || len(s.Children) > 0 && s.Office == string(l.Code)
+	changesParts := len(s.Corrections) > 0 || s.Submission.Delivery.Original
+	out.withParts = changesParts || len(s.Children) > 0 && s.Office == string(l.Code)
 
 	elsewhere := l.followKeeper(&s, &before)
 	if elsewhere && s.Office != string(l.Code) { // one that has ended here still counts here

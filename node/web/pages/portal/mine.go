@@ -2,9 +2,7 @@ package portal
 
 import (
 	"cmp"
-	"context"
 	"io"
-	"net/http"
 	"slices"
 	"sync"
 	"time"
@@ -256,29 +254,27 @@ func (h *myPages) file(c *site.Request, who env.Citizen) error {
 	}
 	defer body.Close()
 
-	sent := &countingReader{Reader: body}
-	if err := site.SendFile(c, b, info, sent); err != nil || sent.n < info.Size {
-		return err
+	record := func() {
+		if err := h.returns.Downloaded(c.R.Context(), who, c.R.PathValue("code"), b); err != nil {
+			c.Log.Warn("a download is not recorded", "err", err)
+		}
 	}
-
-	// The browser has all, and may close the connection now.
-	http.NewResponseController(c.W).Flush()
-	ctx := context.WithoutCancel(c.R.Context())
-	if err := h.returns.Downloaded(ctx, who, c.R.PathValue("code"), b); err != nil {
-		c.Log.Warn("a download is not recorded", "err", err)
-	}
-	return nil
+	return site.SendFile(c, b, info, &untilEnd{Reader: body, left: info.Size, atEnd: record})
 }
 
-// countingReader tells whether a file was sent to its end.
-type countingReader struct {
+// untilEnd calls atEnd before it gives out the last bytes of a file. So the applicant's next page knows of it.
+type untilEnd struct {
 	io.Reader
-	n int64
+	left  int64
+	atEnd func()
 }
 
-func (r *countingReader) Read(b []byte) (int, error) {
+func (r *untilEnd) Read(b []byte) (int, error) {
 	n, err := r.Reader.Read(b)
-	r.n += int64(n)
+	r.left -= int64(n)
+	if n > 0 && r.left == 0 {
+		r.atEnd()
+	}
 	return n, err
 }
 

@@ -344,9 +344,9 @@ func (h *Pen) confirm(c *site.Request, a directory.Account) error {
 		}
 	}
 
-	letters, err := h.sheets.ConfirmPapers(c.R.Context(), a, refs, c.Token(a, in))
+	letters, err := h.sheets.ConfirmPapers(c.R.Context(), a, refs)
 	if err != nil {
-		return h.showFault(c, a, err)
+		return err
 	}
 
 	certified, faults, err := h.Certifications.Confirm(c, a, refs, in)
@@ -377,6 +377,9 @@ func (h *Pen) scan(c *site.Request, a directory.Account) error {
 		return err
 	}
 	s, _, err := h.sheets.Load(a, chain, c.R.PathValue("ref"))
+	if directory.CodeOf(err) == directory.NotFound && c.R.Method == http.MethodGet { // as after Back
+		return c.Redirect(ByHandPath)
+	}
 	if err != nil {
 		return err
 	}

@@ -12,6 +12,7 @@ import (
 	"motcua/node/dossier/action"
 	"motcua/node/dossier/letter"
 	"motcua/node/dossier/overview"
+	"motcua/node/result/approval"
 	"motcua/node/result/handsign"
 	"motcua/node/store/env"
 	"motcua/node/store/ledger"
@@ -30,6 +31,9 @@ func paperName(l i18n.Lang, p handsign.Paper) string {
 func (h *Pen) addPapers(c *site.Request, a directory.Account, only digest.Digest, to *HandPile) error {
 	papers, err := h.sheets.Papers(a, only)
 	for _, p := range papers {
+		if p.Unsent { // it is among the sheets
+			continue
+		}
 		line := HandPiled{
 			Ref: p.Ref(), URL: c.DeskURL(p.Chain), Number: ledger.LineCode(p.Row), Persons: party.OfRow(p.Row).String(),
 			Paper: paperName(c.Lang, p), Time: c.Lang.Moment(env.Millis(p.At), c.Now()), NeedsTick: true,
@@ -37,9 +41,6 @@ func (h *Pen) addPapers(c *site.Request, a directory.Account, only digest.Digest
 		}
 		if p.Letter != "" {
 			line.Print = printing.DeskPrint(c, p.Chain, p.Letter, p.N).A4
-		}
-		if p.Unsent {
-			line.NeedsTick, line.WantsCopy, line.Scan = false, true, scanURL(c, p.Chain, handsign.MemoRef)
 		}
 		to.Papers = append(to.Papers, line)
 	}
@@ -78,6 +79,11 @@ func (h *Pen) addWhatIsLeft(c *site.Request, s desk.DossierSlot[desk.DeskDossier
 	waits := h.memoWaits(v)
 	if waits {
 		s.Page.News = append(s.Page.News, l.T("memo.unsent"))
+		for e := range action.All() {
+			if at := desk.ActURL(c, v, e.Kind); approval.PassesMemo(e.Kind) && at != "" {
+				s.Page.Acts = slices.DeleteFunc(s.Page.Acts, func(a ui.Act) bool { return a.URL == at })
+			}
+		}
 	}
 	if papers != nil && (waits || v.Status.Ended()) {
 		LeadToPile(c, s, "by_hand.do")

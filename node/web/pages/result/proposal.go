@@ -78,6 +78,9 @@ func (h *proposalPages) withButton(c *site.Request, a directory.Account, v query
 	}
 	stage := k.Proposal.Stage
 	button := ui.Act{Label: draftHeading(c.Lang, k), URL: c.Base() + proposalPath(k)}
+	if k.AtPen {
+		return append(acts, ui.Act{Label: c.Lang.T("memo.draft_again"), URL: button.URL, Rare: true})
+	}
 	if k.Reviewable() {
 		button.Label = c.Lang.T("proposal.head_review")
 	}
@@ -126,6 +129,9 @@ func proposalPath(k *approval.Case) string {
 func reviewPath(chain digest.Digest) string { return "/desk/dossiers/" + chain.String() + "/review" }
 
 func caseTag(l i18n.Lang, k *approval.Case) ui.Tag {
+	if k.AtPen {
+		return site.Tag(l, "by_hand.pile", i18n.Wait)
+	}
 	if k.AwaitsReview() {
 		return site.Tag(l, "proposal.stage.review", i18n.Quiet)
 	}

@@ -127,9 +127,6 @@ type lastBatches = cache.Map[directory.AccountID, []approval.Done]
 // tellDone says what a batch has done. It calls signed only what bears digital signatures.
 func (h *signingPages) tellDone(c *site.Request, a directory.Account, out *SignQueue, all []approval.Done) {
 	out.ByHand = h.toSignByHand(c, a, all)
-	if slices.ContainsFunc(all, func(d approval.Done) bool { return d.How == approval.SentPrint }) {
-		out.ByHand.ToPile = true
-	}
 
 	lists := map[string][]ui.Link{} // by the key of their heading
 	for _, d := range all {
