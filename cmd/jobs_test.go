@@ -10,6 +10,7 @@ import (
 
 // ownLoops are the files and folders that may wait in a loop, and why their loops are no jobs.
 var ownLoops = map[string]string{
+	"node/backup/recovery/doubt.go":            "holds jobs for their runner",
 	"replication/storage/disk/file_windows.go": "one write waits for a reader",
 	"replication/transport":                    "it accepts, paces and probes connections",
 	"replication/rpc":                          "it sends the frames of one stream",

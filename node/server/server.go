@@ -118,6 +118,7 @@ func newServer(p *parts, g *gossip.Gossip, keys *rotation, opened closers) *Serv
 		jobs: job.NewStrictRunner(p.log, p.updates.OnProbation), ready: make(chan struct{}), opened: opened,
 	}
 	n.jobs.Offline = n.isOutage
+	n.jobs.Hold = func(ctx context.Context) { n.office.Auditor.HoldRecords(ctx) }
 	return n
 }
 

@@ -53,6 +53,9 @@ type Job struct {
 	// Quiet logs errors at the level Debug. It suits a job that fails whenever the line is cut.
 	Quiet bool
 
+	// Records tells that a pass signs records or takes numbers. It then waits for [Runner.Hold].
+	Records bool
+
 	// Start is called once, before the Delay. Its error is recorded like that of a pass, and the job goes on.
 	Start func(context.Context) error
 	// Stop is called once, after the last pass.

@@ -16,6 +16,7 @@ type loop struct {
 	Job
 	record *record
 	fatal  func() bool
+	hold   func(context.Context)
 
 	retried  time.Duration // the last wait after a failure that ran out; zero after a success
 	idled    time.Duration // the last wait that ran out; zero after a wake-up
@@ -34,7 +35,7 @@ func (l *loop) run(ctx context.Context) {
 	if l.Delay > 0 {
 		l.wait(ctx, l.Delay, wake)
 	}
-	for ctx.Err() == nil {
+	for l.mayPass(ctx) {
 		wake = l.wakeUps()
 		next, err := l.pass(ctx)
 		switch {
@@ -47,6 +48,14 @@ func (l *loop) run(ctx context.Context) {
 			l.backOff(ctx, next, wake)
 		}
 	}
+}
+
+// mayPass waits while the runner holds the job. It is false once ctx has ended.
+func (l *loop) mayPass(ctx context.Context) bool {
+	if l.Records && l.hold != nil && ctx.Err() == nil {
+		l.hold(ctx)
+	}
+	return ctx.Err() == nil
 }
 
 func (l *loop) wakeUps() <-chan struct{} {

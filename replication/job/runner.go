@@ -13,6 +13,9 @@ import (
 type Runner struct {
 	// Offline tells whether a job's error only says that the machine is offline. It may be nil. Set it before any use.
 	Offline func(error) bool
+	// Hold comes before each pass of a job that writes records, and returns when that may begin or the context ends. It
+	// may be nil. Set it before any use.
+	Hold func(context.Context)
 
 	log   *slog.Logger
 	fatal func() bool
@@ -40,7 +43,7 @@ func Run(ctx context.Context, log *slog.Logger, jobs ...Job) { NewRunner(log).Ru
 func (r *Runner) Run(ctx context.Context, jobs ...Job) {
 	var loops []*loop
 	for _, j := range jobs {
-		loops = append(loops, &loop{Job: j, record: r.add(j), fatal: r.fatal})
+		loops = append(loops, &loop{Job: j, record: r.add(j), fatal: r.fatal, hold: r.Hold})
 	}
 	var running sync.WaitGroup
 	for _, l := range loops {

@@ -19,6 +19,7 @@ func (a *Auditor) Answer(ctx context.Context, by string, say numbering.Say) erro
 		}
 	}
 
+	defer a.answered.release()
 	answer := numbering.Answer{At: a.Now().UnixMilli(), By: by, Say: say}
 	return a.Store.Update(ctx, func(t *store.Tx) error {
 		d, err := store.DoubtOf(t)

@@ -32,10 +32,11 @@ type Auditor struct {
 	// KeepMoney books the money of a backup's version of a dossier that stays out. It may be nil.
 	KeepMoney func(t, backup *store.Tx, chain digest.Digest) error
 
-	count   count
-	leasing leasing
-	worked  atomic.Bool // something was committed that no bookmark counts
-	walked  uint32      // after how many losses the codes were last looked up one by one
+	count    count
+	leasing  leasing
+	answered waiters     // for the end of a doubt
+	worked   atomic.Bool // something was committed that no bookmark counts
+	walked   uint32      // after how many losses the codes were last looked up one by one
 }
 
 // Registry is the directory as the memory of what this office has done.

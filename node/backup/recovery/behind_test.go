@@ -11,6 +11,7 @@ import (
 	"motcua/node/backup/recovery"
 	"motcua/node/dossier"
 	"motcua/node/store"
+	"motcua/node/store/numbering"
 	"motcua/node/store/peer"
 	"motcua/node/testkit/officetest"
 	"motcua/replication"
@@ -70,6 +71,37 @@ func TestOldReceiptsShareOneWaitForTheBackup(t *testing.T) {
 		must(t, n.Regainer.Auditor.EndDoubt(t.Context()))
 		wantWait("an old receipt once the target has answered", old, 0)
 	})
+}
+
+func TestJobsThatSignWaitUntilSomebodyHasAnswered(t *testing.T) {
+	for then, signs := range map[string]bool{"the target": true, "agrees": true, "differs": false, "a day": true} {
+		inVirtualTime(t, func(t *testing.T, p *officetest.Province) {
+			a, signed := &p.Offices[xa].Auditor, make(chan bool, 1)
+			must(t, a.BeginDoubt(t.Context()))
+			runner := job.NewRunner(nil)
+			runner.Hold = a.HoldRecords
+			sign := func(context.Context) error { signed <- true; return job.ErrDone }
+			go runner.Run(t.Context(), job.Job{Name: "test/sign", Do: sign, Records: true})
+
+			settled()
+			if len(signed) > 0 {
+				t.Fatal("it signs before any answer")
+			}
+			switch then {
+			case "the target":
+				must(t, a.EndDoubt(t.Context()))
+			case "a day":
+				p.Now = p.Now.Add(store.DoubtWait)
+			default:
+				must(t, a.Answer(t.Context(), "Hoa", numbering.Say(then)))
+			}
+
+			time.Sleep(time.Hour)
+			if got := len(signed) > 0; got != signs {
+				t.Errorf("after %s it signs: %t, want %t", then, got, signs)
+			}
+		})
+	}
 }
 
 // TestALateAnswer: the only office that knows more needs 9 seconds for an answer. Where the line is up, an act waits

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/binary"
 	"errors"
+	"sync"
 	"time"
 
 	"motcua/node/store"
@@ -69,7 +70,51 @@ func (a *Auditor) EndDoubt(ctx context.Context) error {
 	if doubts, err := a.doubts(); err != nil || !doubts {
 		return err
 	}
+	defer a.answered.release()
 	return a.Store.UpdateEvenIfFull(ctx, store.Doubt{}.Put)
+}
+
+// HoldRecords returns once the backup target has answered, or an officer has found the data to be current, and after
+// a day at most. Until then the disk may be old, and a job would sign a second time what the backup has.
+func (a *Auditor) HoldRecords(ctx context.Context) {
+	for ctx.Err() == nil {
+		answered := a.answered.next()
+		q := numbering.QuestionOf(a.Store)
+		if agrees := !q.IsOpen() && !q.IsOld(); agrees || !lifecycle.AwaitsBackup(a.Store, a.Now()) {
+			return
+		}
+
+		select {
+		case <-answered:
+		case <-time.After(10 * time.Minute):
+		case <-ctx.Done():
+		}
+	}
+}
+
+// waiters are woken together. The zero value is ready for use.
+type waiters struct {
+	mu       sync.Mutex
+	released chan struct{}
+}
+
+// next returns a channel that the next release closes.
+func (w *waiters) next() <-chan struct{} {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.released == nil {
+		w.released = make(chan struct{})
+	}
+	return w.released
+}
+
+func (w *waiters) release() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.released != nil {
+		close(w.released)
+		w.released = nil
+	}
 }
 
 func noteAlive(t *store.Tx, now time.Time) error {

@@ -47,8 +47,8 @@ func (l *Service) lapse(h ledger.Held, a dossier.Act, of digest.Digest, reason s
 // Jobs record silences as consent, and take back stranded requests.
 func (l *Service) Jobs() []job.Job {
 	return []job.Job{
-		{Name: "consultation/silences", Do: l.RecordSilences, Delay: lookEvery, Every: lookEvery},
-		{Name: "consultation/stranded", Do: l.TakeBackStranded, Delay: lookEvery, Every: time.Hour},
+		{Name: "consultation/silences", Do: l.RecordSilences, Delay: lookEvery, Every: lookEvery, Records: true},
+		{Name: "consultation/stranded", Do: l.TakeBackStranded, Delay: lookEvery, Every: time.Hour, Records: true},
 	}
 }
 

@@ -46,8 +46,8 @@ type Clocks struct {
 // Jobs carry out orders as their outages end, and follow the calendar.
 func (k *Clocks) Jobs() []job.Job {
 	return []job.Job{
-		job.Every("outage/orders", env.RefreshEvery, k.CarryOut),
-		job.Every("outage/holidays", env.RefreshEvery, k.PassHolidays),
+		{Name: "outage/orders", Do: k.CarryOut, Every: env.RefreshEvery, Records: true},
+		{Name: "outage/holidays", Do: k.PassHolidays, Every: env.RefreshEvery, Records: true},
 	}
 }
 

@@ -47,7 +47,7 @@ func (sv *Service) Module() module.Module {
 		Jobs: func() []job.Job {
 			wake := sv.Store.FeedGrown
 			return []job.Job{
-				{Name: "dossiers/return", Step: sv.sendFinished, Wake: wake, Rest: rest, Retry: retry},
+				{Name: "dossiers/return", Step: sv.sendFinished, Wake: wake, Rest: rest, Retry: retry, Records: true},
 				{Name: "dossiers/steps", Do: sv.tellSteps, Every: idle, Wake: wake, Rest: rest, Retry: retry, Quiet: true},
 				{Name: "dossiers/questions", Do: sv.remindAskers, Every: idle, Quiet: true},
 			}

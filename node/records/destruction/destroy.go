@@ -18,7 +18,7 @@ import (
 
 // Jobs carry out the lists whose wait is over.
 func (s *Service) Jobs() []job.Job {
-	return []job.Job{{Name: "records/lists", Do: s.CarryOut, Delay: 10 * time.Minute, Every: time.Hour}}
+	return []job.Job{{Name: "records/lists", Do: s.CarryOut, Delay: 10 * time.Minute, Every: time.Hour, Records: true}}
 }
 
 // CarryOut destroys what is on the lists whose wait is over. After a crash it goes on where it was. It also asks other

@@ -91,7 +91,7 @@ func (s *Service) Jobs() []job.Job {
 		return err
 	}
 	return []job.Job{
-		{Name: "public/sign", Do: sign, Delay: startDelay, Every: signEvery, Quiet: true},
+		{Name: "public/sign", Do: sign, Delay: startDelay, Every: signEvery, Quiet: true, Records: true},
 		{Name: "public/gather", Step: s.askNext, Delay: startDelay, Wake: s.queue.wake.Sent, Rest: hurried, Quiet: true},
 	}
 }
