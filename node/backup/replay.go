@@ -64,6 +64,12 @@ func (r *Replayer) Ask(ctx context.Context) (answered, ahead, again bool) {
 	return true, r.head.Number > 0, false
 }
 
+// SentAll tells whether the backup has got all the work of this folder.
+func (r *Replayer) SentAll() bool {
+	st, err := stateIn(r.Dir)
+	return err == nil && st.Start != nil && !store.HadWorkAfter(r.Store, st.Until)
+}
+
 func (r *Replayer) ask(ctx context.Context, s *Streamer, st state) error {
 	c, err := s.route().Dial(ctx, r.from)
 	if err != nil {

@@ -46,6 +46,10 @@ func (n *folder) replayBackup(ctx context.Context, l *transport.Transport) (err 
 		if err := n.replaceStore(ctx, r); err != nil {
 			return err
 		}
+	case answered && r.SentAll():
+		if err := recovery.KeepWhole(ctx, n.store); err != nil {
+			n.log.Error("numbers are skipped if this folder is a copy", "err", err)
+		}
 	}
 	return r.Close()
 }

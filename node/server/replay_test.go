@@ -22,6 +22,7 @@ import (
 	"motcua/node/store"
 	"motcua/node/store/env"
 	"motcua/node/store/ledger"
+	"motcua/node/store/lifecycle"
 	"motcua/replication/replicationtest"
 	"motcua/replication/storage/disk"
 )
@@ -122,6 +123,30 @@ func TestAnOldImageReplaysItsBackup(t *testing.T) {
 			t.Error("a deleted row is back")
 		}
 	})
+}
+
+func TestOnlyACopyThatIsAsNewAsItsBackupSkipsNothing(t *testing.T) {
+	for _, unsent := range []bool{false, true} {
+		withOldImage(t, func(t *testing.T, m *machine, _ string) {
+			if unsent { // the original may have worked on offline
+				m.cut(true)
+				m.work("offline")
+			}
+			m.stop()
+			m.cut(false)
+
+			larger := filepath.Join(t.TempDir(), "node")
+			m.w.must(replicationtest.Freeze(m.dir, larger))
+			m.dir = larger
+			m.w.must(m.serve())
+
+			loss, err := lifecycle.View(m.node.store, ledger.LastLoss)
+			m.w.must(err)
+			if skips := loss != 0; skips != unsent {
+				t.Errorf("with unsent work %t, numbers skip: %t", unsent, skips)
+			}
+		})
+	}
 }
 
 func TestAReplayNeverLosesOfflineWork(t *testing.T) {

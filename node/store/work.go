@@ -84,6 +84,18 @@ func HasWorkAfter(s *Store, version uint64) (has bool) {
 	return err == nil && has
 }
 
+// HadWorkAfter is [HasWorkAfter] for all runs. In doubt it is true.
+func HadWorkAfter(s *Store, version uint64) (had bool) {
+	err := s.View(func(t *Tx) error {
+		return WorkCounts.Each(t, "", "", func(run string, _ uint64) (bool, error) {
+			item, err := txnOf(t).Get(nameKey(t, string(WorkCounts), run))
+			had = err != nil || item.Version() > version
+			return !had, nil
+		})
+	})
+	return err != nil || had
+}
+
 // HasWorkOf tells whether a store has all the acknowledged work of another copy of it.
 func HasWorkOf(t, other *Tx) (bool, error) {
 	has := true

@@ -1,6 +1,7 @@
 package recovery
 
 import (
+	"context"
 	"errors"
 	"time"
 
@@ -67,6 +68,9 @@ func reopenOldCopy(t *store.Tx, now, until time.Time) error {
 	)
 }
 
+// takenOver is the place of a store that may lack the office's last acts.
+const takenOver = "taken over"
+
 // MarkTakenOver notes that the store is a standby's copy, which may lack the last acts of the office. At the next
 // start it is found in another place, so the numbers jump too. Two machines may number their files alike, so the
 // place is overwritten.
@@ -74,5 +78,22 @@ func MarkTakenOver(t *store.Tx, now time.Time) error {
 	if err := reopenOldCopy(t, now, time.Time{}); err != nil {
 		return err
 	}
-	return errors.Join(noteOldCopy(t, now), MarkRestored(t, now), t.Set(placeName, []byte("taken over")))
+	return errors.Join(noteOldCopy(t, now), MarkRestored(t, now), t.Set(placeName, []byte(takenOver)))
+}
+
+// KeepWhole is for a store that is exactly as new as its backup. If it is a copy, as on a larger disk, it has lost
+// nothing, and no number is skipped.
+func KeepWhole(ctx context.Context, s *store.Store) error {
+	place, err := s.Place()
+	if err != nil {
+		return err
+	}
+
+	return s.UpdateEvenIfFull(ctx, func(t *store.Tx) error {
+		last, _, err := t.Get(placeName)
+		if err != nil || string(last) == place || string(last) == takenOver {
+			return err
+		}
+		return t.Set(placeName, []byte(place))
+	})
 }
