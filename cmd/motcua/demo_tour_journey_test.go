@@ -177,6 +177,8 @@ func (v visitor) cutsTheLine() {
 	v.awaits("mất mạng")
 	v.does("Chuyển hồ sơ đất")
 	code := v.code()
+	v.press("Hoàn thành bước")
+	v.press("Ghi nhận hoàn thành")
 	v.press("Chuyển đến cơ quan khác")
 	v.press("Chuyển hồ sơ")
 	v.journey.again(v.browser, v.home+"/vi/", "mất mạng · gói tin chờ")

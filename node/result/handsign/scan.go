@@ -69,6 +69,9 @@ func (sv Service) signCopy(
 			return errNoScan()
 		}
 
+		if s.Entry != "" { // a ministry's form gets no code
+			return turn.Err()
+		}
 		other, isCode := dossier.NormalCode(signedqr.TextIn(turn, file))
 		if isCode && other != ledger.LineCode(s.Row) {
 			return form.Wrong("file", "by_hand.other_scan", other)

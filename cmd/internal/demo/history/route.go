@@ -75,6 +75,9 @@ func (s *story) checkStep(o *Office, h ledger.Held, i int) error {
 	if done, err := s.interrupt(o, h); done || err != nil {
 		return err
 	}
+	if s.rests == forwarding && h.Plan.Places[i+1] != string(o.Code) { // after this step, the node would forward it
+		return timeline.ErrPresent
+	}
 	if err := s.pause(at, max(slot(route[i].Budget), 1)*quarter*2/3); err != nil {
 		return err
 	}
@@ -219,9 +222,6 @@ func (d *director) asSignatory(o *Office, a directory.Account) approval.Signator
 // askOtherOffice forwards the dossier, has the other office do its steps, and waits for its report.
 func (s *story) askOtherOffice(o *Office, h ledger.Held) (err error) {
 	child, asked := h.State.Open()
-	if !asked && s.rests == forwarding {
-		return timeline.ErrPresent
-	}
 	if !asked {
 		if err := o.Acts.Forward(s.ctx, s.specialist(o).Account, s.root, "", s.token()); err != nil {
 			return err

@@ -434,7 +434,8 @@ func (s *stock) checkOffers(t *testing.T) {
 	})
 }
 
-// checkResults wants two good signatures and an outgoing number on each result that an office has made itself.
+// checkResults wants two good signatures and an outgoing number on each result that an office has made itself,
+// and the office's alone on the scan of a ministry's form.
 func (s *stock) checkResults(t *testing.T) {
 	n, named := tally{}, map[string]bool{}
 	for _, h := range s.all {
@@ -448,6 +449,10 @@ func (s *stock) checkResults(t *testing.T) {
 			must(t, errors.Join(err, body.Close()))
 			signed, err := h.at.Signatures.File(t.Context(), file)
 			must(t, err)
+			if r.OfSheet() {
+				n.add("badly signed", len(signed.Signatures) != 1 || signed.ConfirmedBy == "")
+				continue
+			}
 			number := fmt.Sprint(h.at.Code, time.UnixMilli(h.State.DecidedAt).In(directory.Zone).Year(), r.Name)
 			n["signed"]++
 			n.add("badly signed", len(signed.Signatures) != 2 || signed.ConfirmedBy == "")

@@ -127,8 +127,8 @@ func (d *Dashboard) office(slug string) demo.OfficePlan {
 	return all[slices.IndexFunc(all, func(o demo.OfficePlan) bool { return o.Slug == slug })]
 }
 
-// toForward is the path of a dossier at the commune whose next step is the land department's. When the last one has
-// gone, it is the other path.
+// toForward is the path of a dossier at the commune whose step at hand is the last before the land department's.
+// When none is left, it is the other path.
 func (d *Dashboard) toForward(other string) string {
 	n, err := d.tour.Node(tour.Home)
 	if err != nil {
@@ -143,7 +143,8 @@ func (d *Dashboard) toForward(other string) string {
 		if err != nil {
 			continue
 		}
-		if i, left := h.Plan.Next(h.State); left && h.Plan.Places[i] == string(d.office(tour.Land).Code) {
+		i, left := h.Plan.Next(h.State)
+		if left && slices.Index(h.Plan.Places, string(d.office(tour.Land).Code)) == i+1 {
 			return "/desk/dossiers/" + row.Chain.String()
 		}
 	}
