@@ -11,6 +11,9 @@ import (
 	"time"
 
 	"motcua/cmd/internal/demo"
+	"motcua/node/document/layout"
+	"motcua/node/document/pades"
+	"motcua/node/testkit/mock/trustmock"
 )
 
 // The offices of the journey: filed at a fourth, decided at the district, followed from a third.
@@ -392,6 +395,9 @@ func (j *journey) decide(code string) {
 
 // approve does the district's work on the request that its officer has open.
 func (j *journey) approve(code string) {
+	roots := filepath.Join(filepath.Dir(j.pdf), "roots")
+	fine(j.t, "node", "signing", "--data", j.demo.Folder(district), "--roots", roots)
+
 	b := j.upper
 	b.press("Nhận yêu cầu")
 	b.press("Nhận xử lý")
@@ -485,15 +491,16 @@ func (j *journey) carry(from, to string) {
 	}
 }
 
-// writePDF makes the smallest file that is a PDF with a page. It looks signed, so as a result it needs no pen.
+// writePDF makes a PDF that the district has signed, so as a result it needs no pen. Its authority lies beside it.
 func writePDF(t *testing.T) string {
 	t.Helper()
-	path := filepath.Join(t.TempDir(), "giay-chung-tu.pdf")
-	body := "%PDF-1.4\n% /ByteRange\n" +
-		"1 0 obj<</Type/Catalog/Pages 2 0 R>>endobj\n2 0 obj<</Type/Pages/Kids[3 0 R]/Count 1>>endobj\n" +
-		"3 0 obj<</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]>>endobj\ntrailer<</Root 1 0 R>>\n%%EOF\n"
-	if err := os.WriteFile(path, []byte(body), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	return path
+	dir, ca := t.TempDir(), trustmock.NewAuthority(trustmock.ECDSA(), time.Now)
+	noError(t, ca.WriteRoots(filepath.Join(dir, "roots")))
+
+	key := ca.Issue("UBND huyện Diên Khánh", trustmock.ECDSA())
+	page, err := layout.PDF(layout.Sheet{}, layout.A4)
+	noError(t, err)
+	signed, err := pades.Sign(page, pades.Options{Key: key.Private, Chain: key.Chain, At: time.Now()})
+	noError(t, err)
+	return writeText(t, dir, "giay-chung-tu.pdf", string(signed))
 }
