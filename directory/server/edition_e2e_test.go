@@ -95,7 +95,7 @@ func storeTooMuch(t *testing.T, dir string) {
 
 	var snapshot bytes.Buffer
 	err = stored.Update(func(b *tables.Batch, index uint64) (uint64, error) {
-		for i := range 280 {
+		for i := range edition.MaxBody>>16 + 24 {
 			a := directory.Annex{Name: fmt.Sprint("large_", i), Body: []byte(`"` + strings.Repeat("x", 64<<10) + `"`)}
 			row, err := cbor.Marshal(edition.AnnexRow(a))
 			if err != nil {
