@@ -94,12 +94,13 @@ func everyProcedure() (all []anyProcedure) {
 	full, annexes, today := khanhhoa.TwoTiers.Procedures(), khanhhoa.TwoTiers.Annexes(), directory.DateOf(time.Now())
 	cards := khanhhoa.Cards(annexes, today)
 	national, _ := directory.AnnexOn(annexes, directory.NationalAnnex, today)
+	full, listed := summary.WithoutReplaced(full, cards.Listed(full), cards.Replaced(full))
 	for _, v := range full {
 		elsewhere := strings.Contains(string(national.Body), `"`+v.Code+`"`)
 		all = append(all, anyProcedure{Procedure: v, online: cards.Of(v).Online, elsewhere: elsewhere})
 	}
 
-	for _, l := range cards.Listed(full) {
+	for _, l := range listed {
 		v := directory.Procedure{Code: l.Code, Name: l.Name}
 		all = append(all, anyProcedure{Procedure: v, online: l.Card.Online, agency: l.Agency})
 	}

@@ -69,7 +69,8 @@ func OnlineShare(t catalogue.Tables) summary.Share {
 	_ = json.Unmarshal(kind.BodyOn(t, t.On), &national) // one that cannot be read sends nobody elsewhere
 
 	cards, full, takesListed := khanhhoa.Cards(t.Annexes, t.On), t.Current(t.On), inbox.TakesAllIn(t)
-	return inbox.Share(cards, full, cards.Listed(full), func(code string) bool {
+	full, listed := summary.WithoutReplaced(full, cards.Listed(full), cards.Replaced(full))
+	return inbox.Share(cards, full, listed, func(code string) bool {
 		isFull := slices.ContainsFunc(full, func(p directory.Procedure) bool { return p.Code == code })
 		isElsewhere := slices.ContainsFunc(national.Elsewhere, func(e bridge.Elsewhere) bool { return e.Procedure == code })
 		return (isFull || takesListed) && !isElsewhere
