@@ -395,8 +395,7 @@ func (j *journey) decide(code string) {
 
 // approve does the district's work on the request that its officer has open.
 func (j *journey) approve(code string) {
-	roots := filepath.Join(filepath.Dir(j.pdf), "roots")
-	fine(j.t, "node", "signing", "--data", j.demo.Folder(district), "--roots", roots)
+	fine(j.t, "node", "signing", "--data", j.demo.Folder(district), "--roots", rootsOf(j.pdf))
 
 	b := j.upper
 	b.press("Nhận yêu cầu")
@@ -491,13 +490,18 @@ func (j *journey) carry(from, to string) {
 	}
 }
 
-// writePDF makes a PDF that the district has signed, so as a result it needs no pen. Its authority lies beside it.
-func writePDF(t *testing.T) string {
+// rootsOf is the folder with the authority of a file from writePDF.
+func rootsOf(pdf string) string { return filepath.Join(filepath.Dir(pdf), "roots") }
+
+// writePDF makes a PDF that an office has signed, so as a result it needs no pen.
+func writePDF(t *testing.T) string { return writeSignedPDF(t, "UBND huyện Diên Khánh") }
+
+func writeSignedPDF(t *testing.T, signer string) string {
 	t.Helper()
 	dir, ca := t.TempDir(), trustmock.NewAuthority(trustmock.ECDSA(), time.Now)
 	noError(t, ca.WriteRoots(filepath.Join(dir, "roots")))
 
-	key := ca.Issue("UBND huyện Diên Khánh", trustmock.ECDSA())
+	key := ca.Issue(signer, trustmock.ECDSA())
 	page, err := layout.PDF(layout.Sheet{}, layout.A4)
 	noError(t, err)
 	signed, err := pades.Sign(page, pades.Options{Key: key.Private, Chain: key.Chain, At: time.Now()})

@@ -29,7 +29,7 @@ import (
 const (
 	privateAnswer = "Lê Văn Riêng Tư"
 	privateResult = "quyet-dinh-rieng.pdf"
-	privateBytes  = "%PDF-1.7\n% /ByteRange\n1 0 obj\n<<>>\nendobj\n% nobody but her\n"
+	privateSigned = "/ByteRange" // the result is the only signed file
 	ownersPhone   = "0905111222"
 )
 
@@ -121,10 +121,15 @@ func (p *plainPilot) grantsAfterALostSlip(clerk *formFiller) (d knownDossier, fi
 	clerk.get(at+"/new_slip").fill("/new_slip", "reason", "Mất biên nhận", "card", "true")
 	secret = secretPattern.FindString(clerk.get("/desk/slips/" + d.code).page.Text())
 
+	signed := writeSignedPDF(p.t, "UBND phường Nha Trang")
+	result, err := os.ReadFile(signed)
+	noError(p.t, err)
+	p.output("node", "signing", "--data", p.nodeData(nhaTrang), "--roots", rootsOf(signed))
+
 	clerk.get(at + "/step").fill("/step")
 	decision := clerk.get(at + "/decide").form("/decide")
 	decision.Fill("outcome", "approved")
-	clerk.send(decision, privateResult, privateBytes)
+	clerk.send(decision, privateResult, string(result))
 	d.result = p.program(nhaTrang).resultOf(d)
 	return d, finder, secret
 }
@@ -265,7 +270,7 @@ func (b *formFiller) answer(r *http.Request) string {
 }
 
 func leaksIn(answer, route string) (leaks []string) {
-	for _, private := range []string{privateAnswer, privateResult, "nobody but her", grantedSays, `"approved"`} {
+	for _, private := range []string{privateAnswer, privateResult, privateSigned, grantedSays, `"approved"`} {
 		if strings.Contains(answer, private) {
 			leaks = append(leaks, fmt.Sprintf("%q from %s", private, route))
 		}
