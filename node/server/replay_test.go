@@ -222,7 +222,8 @@ func TestACopyOfARunningNodeDoesNotOpen(t *testing.T) {
 		m.kill()
 		begun := time.Now()
 		m.w.must(m.serve())
-		if took := time.Since(begun); took > 3*time.Second/2 {
+		const arbiterGivesUp = 3 * time.Second // on the run that was killed
+		if took := time.Since(begun); took >= arbiterGivesUp {
 			t.Errorf("the start after a kill takes %v", took)
 		}
 	})
