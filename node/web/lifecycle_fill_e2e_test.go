@@ -33,7 +33,9 @@ import (
 // neverFilled are the tables that this test leaves empty, by the reason.
 var neverFilled = map[string][]string{
 	"only a department has it, while a filing waits at the centre": {"inbox/announced"},
-	"needs the directory's own servers":                            {"centre/heads", "revocation/entries", "people/seen", "retold", "local/offline"},
+	"needs the directory's own servers": {
+		"centre/heads", "revocation/entries", "people/seen", "retold", "local/offline",
+	},
 	"needs a provider that is not connected here": {
 		"sso/outcomes", "signing/revoked", "bridge/pushes", "bridge/pushed", "malware/cursor", "malware/verdicts",
 		"malware/whole",
