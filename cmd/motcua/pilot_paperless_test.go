@@ -66,6 +66,7 @@ func TestOneKeyForEachOfficeOnAPlainPilot(t *testing.T) {
 
 	const goals = "SELECT lien_thong, chuyen_ban_giay, da_den_quay, so_phut_tiet_kiem > 0, hinh_thuc_tra FROM ho_so"
 	firstMatch(t, `^1\|0\|0\|1\|Bản điện tử$`, p.query(nhaTrang, goals))
+	p.agreesWithTheOverview(head, nhaTrang)
 
 	// A sector program appraises an investor's dossier.
 	treasurer := p.officer(person{name: "Ngô Văn Nam", login: "nam", office: finance, roles: all})
@@ -168,6 +169,18 @@ func (u user) decidesAsProposed(d *pilotDossier) {
 	u.act("Soạn dự thảo, trình ký")
 	u.press("Trình ký")
 	u.signsAndScans(d)
+}
+
+// agreesWithTheOverview compares the manual's query with the page of an office's head.
+func (p *plainPilot) agreesWithTheOverview(head user, office string) {
+	query := inIntegrationPage(p.t, "databases.md", `-- The overview's .*\n([^;]*)`)[0][1]
+	figures := strings.Split(p.query(office, query), "|")
+	saved, onPaper := figures[0], figures[2]
+
+	head.awaits("/desk/lead", onPaper+" trong 1 hồ sơ còn gửi giấy")
+	if shown := head.reads(`Thời gian rút ngắn\s+(-?\d+)\s%`); shown != saved {
+		p.t.Errorf("the overview has %s %% of the time saved, the manual's query %s", shown, saved)
+	}
 }
 
 // query asks the tables that an office exports.
